@@ -17,6 +17,9 @@ use crate::site::config::project::Project;
 use crate::site::source::has_pages;
 use crate::{BuildOptions, Diagnostic, Severity};
 
+/// The generators that read `draft: true`.
+const WITH_DRAFT_FLAG: [&str; 3] = ["Docusaurus", "Hugo", "Starlight"];
+
 /// The result of [`discover`].
 #[derive(Debug)]
 pub(crate) struct Discovery {
@@ -222,6 +225,8 @@ fn load(
     let mut project = projects.into_iter().reduce(merge).unwrap_or_else(|| plain_repository::load(site));
     project.layout.tool_folder = Some(site.folder.path.clone()).filter(|folder| *folder != site.root.path);
 
+    project.pages.has_draft_flag =
+        generators.iter().any(|generator| WITH_DRAFT_FLAG.contains(&generator.name));
     diagnostics.extend(unknown_language(site, &project));
     // Ignore an invalid language tag. Also ignore English, because project templates default to it regardless of the
     // pages' actual language.

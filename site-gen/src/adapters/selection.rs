@@ -96,6 +96,8 @@ impl Rules {
             nested.withhold(&sources, config, &mut verdicts, &mut context);
         }
 
+        let excluded =
+            if self.generators.is_empty() { BTreeSet::new() } else { self.excluded(&sources, &verdicts) };
         context.diagnostics.extend(withhold_flagged_files(&sources, &mut verdicts, config));
 
         let statics: Vec<_> = layout.copied.iter().flat_map(static_sources).collect();
@@ -127,9 +129,28 @@ impl Rules {
             return Selected { diagnostics, requested, ..Selected::default() };
         }
 
-        let selection =
-            Selection { verdicts, folder_urls, unmatched_patterns, undecided, ..Selection::default() };
+        let selection = Selection {
+            verdicts,
+            folder_urls,
+            unmatched_patterns,
+            undecided,
+            excluded,
+            ..Selection::default()
+        };
         Selected { selection, static_files, withheld_from_theme, diagnostics, requested }
+    }
+
+    /// Returns the files that only a generator's configuration keeps off the site, and that no date will release.
+    fn excluded(&self, sources: &[Source<'_>], verdicts: &Verdicts) -> BTreeSet<SourcePath> {
+        let is_excluded = |source: &&Source<'_>| match verdicts.get(&source.path) {
+            Some(verdict @ Verdict::Withheld(_)) => {
+                !verdict.is_scheduled() && self.own_verdict(source).is_none()
+            }
+            Some(Verdict::Draft) => flags::of_file(&source.path, source.bytes).is_none(),
+            Some(Verdict::Ignored(_)) => source.path.is_markdown(),
+            _ => false,
+        };
+        sources.iter().filter(is_excluded).map(|source| source.path.clone()).collect()
     }
 
     /// Returns the notes for the settings and front matter keys that have no effect.

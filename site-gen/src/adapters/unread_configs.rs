@@ -12,7 +12,8 @@ use super::shared::settings::strings;
 use crate::base::files::glob::{PatternSyntax, Patterns};
 use crate::base::formats::values;
 use crate::site::config::Config;
-use crate::site::publication::undecided::Undecided;
+use crate::site::is_non_documentation;
+use crate::site::publication::undecided::{LIST_FILES, Undecided};
 
 /// How a file lists the paths that it hides.
 #[derive(Clone, Copy)]
@@ -48,6 +49,71 @@ const LISTINGS: [(&str, Listing, Base); 15] = [
     ("functions/_middleware.ts", Listing::Middleware, Base::Content),
 ];
 
+/// A generator without an adapter, whose pages are Markdown.
+struct UnreadTool {
+    name: &'static str,
+    /// The name of the list in `[withhold]` that settles it.
+    list: &'static str,
+    file: &'static str,
+    /// Some of the ways in which it hides pages and passages.
+    features: &'static str,
+}
+
+const TOOLS: [UnreadTool; 4] = [
+    UnreadTool {
+        name: "Jupyter Book",
+        list: "jupyter_book",
+        file: "_toc.yml",
+        features: "`only_build_toc_files` and `hide_solutions`",
+    },
+    UnreadTool { name: "MyST", list: "myst", file: "myst.yml", features: "its `toc` and `no-web` blocks" },
+    UnreadTool {
+        name: "Quarto",
+        list: "quarto",
+        file: "_quarto.yml",
+        features: "`project.render`, profiles and filters",
+    },
+    UnreadTool {
+        name: "Sphinx",
+        list: "sphinx",
+        file: "conf.py",
+        features: "`include_patterns`, `hide_solutions` and tags",
+    },
+];
+
+/// Other programs have a `conf.py` too, but none of these settings.
+const SPHINX_SETTINGS: [&str; 6] =
+    ["exclude_patterns", "extensions", "html_theme", "master_doc", "root_doc", "source_suffix"];
+
+impl UnreadTool {
+    /// Asks about a project of this tool in `folder`, if the build would publish one of its pages.
+    fn undecided(&self, folder: &Folder<'_>, sources: &[Source<'_>], config: &Config) -> Option<Undecided> {
+        let file = folder.file_at(&folder.join(self.file))?;
+        if self.name == "Sphinx" && !SPHINX_SETTINGS.iter().any(|setting| file.text.contains(setting)) {
+            return None;
+        }
+
+        let base = Location::of(&folder.path);
+        let mut pages = sources
+            .iter()
+            .filter(|source| source.path.is_markdown() && source.location.below(&base).is_some());
+        pages.find(|page| {
+            !is_non_documentation(page.path.as_str()) && !config.withholds(page.path.as_str())
+        })?;
+
+        let Self { name, list, features, .. } = self;
+        let message = format!(
+            "a {name} project can hide pages and passages in ways that are not read, such as {features}"
+        );
+        Some(Undecided {
+            name: (*list).to_owned(),
+            problem: file.error_at("", message),
+            files: None,
+            advice: LIST_FILES,
+        })
+    }
+}
+
 #[derive(Clone, Copy, PartialEq)]
 enum Base {
     /// The folder of the file.
@@ -56,7 +122,7 @@ enum Base {
     Content,
 }
 
-/// Returns the listings that cover one of `sources`, and adds the files that were tried to `requested`.
+/// Returns the listings and the projects that cover one of `sources`, and adds the files that were tried to `requested`.
 pub(super) fn find(
     root: &Path,
     content: &Path,
@@ -65,8 +131,8 @@ pub(super) fn find(
     requested: &mut Vec<PathBuf>,
 ) -> Vec<Undecided> {
     let files = Files::new(root);
-    let configs =
-        sources.iter().filter(|source| LISTINGS.iter().any(|(name, ..)| *name == source.path.name()));
+    let names = LISTINGS.iter().map(|(name, ..)| *name).chain(TOOLS.iter().map(|tool| tool.file));
+    let configs = sources.iter().filter(|source| names.clone().any(|name| name == source.path.name()));
     let nested = configs.map(|source| content.join(source.path.folder()));
     let above = content.ancestors().take_while(|folder| folder.starts_with(root)).map(Path::to_owned);
     let mut seen = BTreeSet::new();
@@ -86,6 +152,7 @@ pub(super) fn find(
             let base = Location::of(if base == Base::Own { &folder.path } else { content });
             found.extend(listing.undecided(&file, &base, sources));
         }
+        found.extend(TOOLS.iter().filter_map(|tool| tool.undecided(&folder, sources, config)));
     }
     found.retain(|item| !config.withhold.contains_key(&item.name));
     requested.extend(files.requested().into_iter().filter(|path| path.exists()));
@@ -118,7 +185,12 @@ impl Listing {
         };
         let message = format!("`{name}` hides pages such as those in `{pattern}`, but it is not applied");
         let files = Some(patterns.iter().flat_map(hidden).collect());
-        Some(Undecided { name: name.to_owned(), problem: file.error_at(pattern, message), files })
+        Some(Undecided {
+            name: name.to_owned(),
+            problem: file.error_at(pattern, message),
+            files,
+            advice: LIST_FILES,
+        })
     }
 
     fn patterns(self, file: &ConfigFile) -> Vec<String> {

@@ -46,10 +46,16 @@ pub(super) fn configure(folder: &Path, starter: &str) -> Result<bool, Error> {
     let Some(before) = Publication::of(&options)? else { return Ok(false) };
 
     let mut settings = with_setting(&without_sample_values(starter), "progress_key", &before.progress_key);
-    let patterns = Build::new(&options).files(&Silent)?.inferred_withhold;
+    let list = Build::new(&options).files(&Silent)?;
+    let patterns = list.inferred_withhold;
     if !patterns.is_empty() {
         settings += "\n# The files that sites in subfolders keep outside their content folders.\n";
         settings += &format!("withhold.nested_sites = {}\n", toml::Value::from(patterns));
+    }
+
+    if !list.inferred_declarations.is_empty() {
+        settings += "\n# What was private and public before this file existed.\n";
+        settings += &(list.inferred_declarations.join("\n") + "\n");
     }
 
     let content = displayed(content_folder(folder));

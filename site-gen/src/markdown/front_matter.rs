@@ -82,21 +82,16 @@ impl FrontMatter {
         })
     }
 
-    /// Returns a key that would hide the page if it were spelled correctly, and that spelling. A typo in `draft`, and keys that
-    /// only affect the navigation, count if `is_native` is set.
+    /// Returns a key that would hide the page if it were in the right case, and that spelling. Keys that only affect the
+    /// navigation count if `is_native` is set.
     pub(crate) fn misspelled_key(&self, is_native: bool) -> Option<(&str, &'static str)> {
-        let is_typo = |key: &str| {
-            let is_word = ["craft", "drift", "graft", "kraft", "raft"].contains(&key);
-            !is_word && strsim::osa_distance(key, "draft") == 1
-        };
-
         for (key, value) in &self.extra {
             let key = key.as_str();
             if is_off(value) || HIDDEN.contains(&key) {
                 continue;
             }
 
-            if key.eq_ignore_ascii_case("draft") || is_native && *value == true && is_typo(key) {
+            if key.eq_ignore_ascii_case("draft") {
                 return Some((key, "draft"));
             }
             if is_native && let Some(known) = HIDDEN.iter().find(|known| known.eq_ignore_ascii_case(key)) {
@@ -175,6 +170,11 @@ pub(super) fn split(path: &SourcePath, text: &str) -> (FrontMatter, usize, Vec<D
 /// Returns the length of the front matter in bytes, or 0 if there is none.
 pub(super) fn length(text: &str) -> usize {
     locate(text).map_or(0, |(.., end)| end)
+}
+
+/// Returns a page's front matter with its delimiters, or nothing if it has none.
+pub(crate) fn text(page: &str) -> &str {
+    &page[..length(page)]
 }
 
 /// Turns the errors in `front_matter` into warnings, unless it may be meant to keep the page from the public.

@@ -420,6 +420,10 @@ impl Include<'_> {
                 };
                 letters(line).strip_suffix(&part).is_some_and(is_keyword)
             };
+            // With nothing after it, the marker can't be what keeps the rest of the file out.
+            if is_stray && index >= first && lines[index + 1..].iter().all(|line| line.trim().is_empty()) {
+                return Ok(index);
+            }
             if is_stray && index >= first {
                 let expected = if end.contains('[') {
                     format!("{end}{}]", self.part)

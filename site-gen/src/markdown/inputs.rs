@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, LazyLock};
 
-use super::{Included, WikiTarget};
+use super::{BlockNames, Included, WikiTarget};
 use crate::base::web::allow_list::AllowList;
 
 /// The files, values and settings of one page.
@@ -46,6 +46,8 @@ pub(crate) struct SiteSettings {
     pub(crate) include_defaults: String,
     /// Whether `[[Page]]` is a link.
     pub(crate) wiki_links: bool,
+    /// The blocks that the site declares, and so needs no diagnostic for.
+    pub(crate) blocks: BlockNames,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]

@@ -6,7 +6,7 @@
 //! |---|---|---|
 //! | Erase the bodies that shortcodes hide | `concealment::shortcode_bodies` | load |
 //! | Remove the text that another generator's templates hide | `concealment` | load |
-//! | Remove comments and invisible elements | `concealment::markers` | load |
+//! | Remove comments, private blocks and invisible elements | `concealment::markers` | load |
 //! | Expand the site's own components | `components` | load |
 //! | Insert includes, and rewrite other generators' syntax as CommonMark | `prepare`, `foreign` | parse |
 //! | Run pulldown-cmark, and convert its events to [`Piece`]s | `body`, `inline`, `fences`, `html` | parse |
@@ -63,7 +63,8 @@ pub(crate) use components::{
     COMPONENT_FOLDERS, ComponentTemplates, PageValues, Traced, refer_to_theme, written_headings,
 };
 pub(crate) use concealment::{
-    Changes, CommentSyntax, Components, Concealment, Markers, TemplateLanguage, UNKNOWN,
+    BlockNames, BlockQuestion, BlockRules, Changes, CommentSyntax, Components, Concealment, Doubt, Markers,
+    ProjectKind, SOLUTION, TemplateLanguage, UNKNOWN,
 };
 pub(crate) use copy::{Edit, edited};
 pub use demo_fence::DemoFence;
@@ -75,6 +76,7 @@ pub(crate) use exercise_fence::{EXERCISE, EnabledExercises, Exercise, ExerciseFe
 pub use fence::Fence;
 pub(crate) use figure_ids::{DemoIds, FigureIds};
 pub(crate) use foreign::admonitions::style_of_name;
+pub(crate) use front_matter::text as front_matter_text;
 pub(crate) use front_matter::values as front_matter_values;
 pub(crate) use front_matter::{FrontMatter, is_plain};
 pub(crate) use header::{flags, keys};

@@ -6,7 +6,8 @@ use super::concealment::shortcode_bodies;
 use super::prepare::{self, Prepared};
 use super::source::code::Nesting;
 use super::{
-    BodyVisibility, ComponentTemplates, Concealment, Markers, PageValues, Source, TemplateLanguage, Traced,
+    BlockQuestion, BodyVisibility, ComponentTemplates, Concealment, Markers, PageValues, Source,
+    TemplateLanguage, Traced,
 };
 use crate::Diagnostic;
 use crate::base::execution::guard;
@@ -47,7 +48,7 @@ pub(crate) struct Passes<'a> {
     pub(crate) shortcode_bodies: &'a BTreeMap<String, BodyVisibility>,
     /// Present if the project was written for another generator.
     pub(crate) concealment: Option<&'a Concealment>,
-    pub(crate) markers: Markers,
+    pub(crate) markers: Markers<'a>,
     pub(crate) components: Option<(&'a ComponentTemplates, &'a PageValues)>,
 }
 
@@ -60,9 +61,17 @@ pub(crate) struct Rewritten {
     pub(crate) expanded: Option<Traced>,
     /// For an included file, only the first of the most severe ones is kept.
     pub(crate) problems: Vec<Diagnostic>,
+    /// The text of the private blocks and the unreleased solutions.
+    pub(crate) private_text: String,
+    /// The blocks that are shown, although nothing declares their audience.
+    pub(crate) questions: Vec<BlockQuestion>,
 }
 
 impl Rewritten {
+    fn of(visible: String, problems: Vec<Diagnostic>) -> Self {
+        Self { visible: Some(visible), problems, ..Self::default() }
+    }
+
     /// Returns the final text, or `None` if it is unchanged.
     pub(crate) fn text(&self) -> Option<&str> {
         self.expanded.as_ref().map(|expanded| expanded.text.as_str()).or(self.visible.as_deref())
@@ -78,13 +87,13 @@ impl Passes<'_> {
             let step = match guard::guarded(source.path.as_str(), || pass(self, source)) {
                 Ok(Some(step)) => step,
                 Ok(None) => continue,
-                Err(crash) => {
-                    Rewritten { visible: Some(String::new()), expanded: None, problems: vec![*crash] }
-                }
+                Err(crash) => Rewritten::of(String::new(), vec![*crash]),
             };
             result.visible = step.visible.or(result.visible);
             result.expanded = step.expanded;
             result.problems.extend(step.problems);
+            result.private_text += &step.private_text;
+            result.questions.extend(step.questions);
         }
         if source.included_by.is_some() {
             result.problems =
@@ -120,7 +129,7 @@ impl Passes<'_> {
         }
         // A page with an error counts as rewritten, so that `serve` doesn't show it before the build has failed.
         let visible = erased.clone().or_else(|| (!problems.is_empty()).then(|| source.text.to_owned()))?;
-        Some(Rewritten { visible: Some(visible), expanded: None, problems })
+        Some(Rewritten::of(visible, problems))
     }
 
     fn remove_hidden_text(self, source: Source<'_>) -> Option<Rewritten> {
@@ -131,7 +140,7 @@ impl Passes<'_> {
             concealment if source.is_template => concealment.apply_to_template(source)?,
             _ => return None,
         };
-        Some(Rewritten { visible: Some(text), expanded: None, problems })
+        Some(Rewritten::of(text, problems))
     }
 
     fn apply_markers(self, source: Source<'_>) -> Option<Rewritten> {
@@ -140,8 +149,7 @@ impl Passes<'_> {
         }
         let (has_template, is_original) =
             (|name: &str| self.has_template(name), |name: &str| self.is_original(name));
-        let (text, problems) = self.markers.apply(source, self.language(), &has_template, &is_original)?;
-        Some(Rewritten { visible: Some(text), expanded: None, problems })
+        self.markers.apply(source, self.language(), &has_template, &is_original)
     }
 
     fn expand_components(self, source: Source<'_>) -> Option<Rewritten> {
@@ -156,6 +164,6 @@ impl Passes<'_> {
             templates.expand(source, nesting, values, &|name| self.is_original(name))?;
         let (expanded, omissions) = self.markers.apply_to_expansion(source, self.language(), expanded);
         problems.extend(omissions);
-        Some(Rewritten { visible: None, expanded: Some(expanded), problems })
+        Some(Rewritten { expanded: Some(expanded), problems, ..Rewritten::default() })
     }
 }

@@ -33,7 +33,7 @@ pub struct Builder {
     pub(crate) files: Memory,
     /// The settings of the last build.
     pub(crate) settings: BuildSettings,
-    /// Whether the last build may show what the project's own code would hide, and so must not be written.
+    /// Whether the last build may show private text, and so must not be written.
     pub(crate) is_undecided: bool,
     is_for_server: bool,
     cache_misses: CacheMisses,

@@ -7,6 +7,7 @@ use crate::base::diagnostic::rules::RuleId;
 use crate::base::files::path::{displayed, is_open, real_path};
 use crate::base::formats::text::{self, ReadError};
 use crate::base::output;
+use crate::markdown::COMPONENT_FOLDERS;
 use crate::site::config::Config;
 use crate::site::config::project::Project;
 use crate::{BuildDate, BuildOptions, Diagnostic, Error, Severity};
@@ -182,8 +183,20 @@ fn complete(options: &BuildOptions, config: Config, mut diagnostics: Vec<Diagnos
     project.layout.content_path = path_from(include_root);
     project.layout.repository_path = path_from(git_root);
 
-    let config = config.with_project(project, options);
+    let mut config = config.with_project(project, options);
+    if folders.templates.is_none() && options.config.exists() {
+        for name in component_names(&options.beside("templates")) {
+            config.blocks.add_unloaded(&name);
+        }
+    }
     DiscoveredProject { config, folders, rules, date: None, diagnostics, is_incomplete, files }
+}
+
+/// Lists the components that a folder of templates defines.
+fn component_names(templates: &Path) -> Vec<String> {
+    let folders = COMPONENT_FOLDERS.iter().filter_map(|folder| templates.join(folder).read_dir().ok());
+    let files = folders.flatten().flatten().map(|entry| entry.path());
+    files.filter_map(|file| Some(file.file_stem()?.to_str()?.to_owned())).collect()
 }
 
 /// Decides which of the project's folders belong to the theme, and which paths are not content.

@@ -27,6 +27,9 @@ pub struct FileList {
     /// The `[withhold]` patterns for the files of nested sites that are skipped because this site has no `site.toml`.
     /// `init` writes them into the one that it creates.
     pub inferred_withhold: Vec<String>,
+    /// The lines of `site.toml` that declare the exclusions of the project's generator, and the unknown blocks that are
+    /// shown. `init` writes them too.
+    pub inferred_declarations: Vec<String>,
 }
 
 impl Build<'_> {

@@ -22,10 +22,10 @@ pub(crate) use stages::{Checked, EarlyPage};
 use self::build_record::Record;
 use self::discover::{DiscoveredProject, discover};
 use self::stages::{Findings, Inputs};
-use crate::base::output::{BuildSettings, Sizes, Staged};
+use crate::base::output::{BuildSettings, Origin, Sizes, Staged};
 use crate::demos::packs::{Loader, Purpose};
 use crate::site::cache::Cache;
-use crate::{BuildDate, BuildOptions, Error, Progress};
+use crate::{BuildDate, BuildOptions, Error, Progress, Severity};
 
 /// Generates the site and, unless it has errors, replaces the output folder in one step. Does nothing if no input has
 /// changed.
@@ -81,6 +81,13 @@ impl<'a> Build<'a> {
         let (options, out) = (self.options, self.options.out_dir());
         let found = self.discover()?;
         found.folders.check_output(&out, options)?;
+        // A broken configuration may name any content folder, and has its own error.
+        let origin = Origin::of(options, &found.folders.content);
+        if options.out.is_none()
+            && found.diagnostics.iter().all(|problem| problem.severity != Severity::Error)
+        {
+            origin.check_folder(&out)?;
+        }
         let mut packs = Loader::new(Purpose::Build);
         let inputs = stages::load(found, &mut packs, options, progress)?;
 
@@ -90,8 +97,10 @@ impl<'a> Build<'a> {
         // The output folder stores the settings of a site for publishing, so that `serve` won't spoil it. `serve` may have
         // written the same files since, as a preview, and then this build must run to store its settings again.
         let is_for_publishing = !options.drafts;
-        let has_published_settings =
-            || BuildSettings::read(&out).is_some_and(|settings| !settings.is_preview);
+        let has_published_settings = || {
+            BuildSettings::read(&out)
+                .is_some_and(|settings| !settings.is_preview && settings.origin.as_ref() == Some(&origin))
+        };
         let must_store_settings = is_for_publishing && !has_published_settings();
         if !must_store_settings
             && let Some(unchanged) = record.as_ref().and_then(|record| record.unchanged_outcome(&out))

@@ -198,7 +198,9 @@ impl Site {
         // An image from elsewhere in the project is published only if it is used.
         self.drop_unlinked_files(|selection, path| {
             let is_outside_content = path.starts_with(OUTSIDE);
-            is_outside_content || selection.verdict(path) == Some(&Verdict::IfLinked)
+            // The source of a page that isn't converted may have hidden text.
+            let is_source = UNCONVERTED_EXTENSIONS.iter().any(|extension| path.ends_with(extension));
+            is_outside_content || is_source || selection.verdict(path) == Some(&Verdict::IfLinked)
         });
 
         problems.extend(self.resolve_url_conflicts(project, redirects));

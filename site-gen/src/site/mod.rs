@@ -48,6 +48,7 @@ pub(crate) use pages::time::Time;
 pub(crate) use pages::titles::plain_title;
 pub(crate) use publication::non_pages::{is_non_documentation, remove_non_documentation, remove_partials};
 pub(crate) use publication::private_files::{HiddenText, hidden_texts};
+
 pub(crate) use publication::snippets::Includers;
 pub(crate) use publication::unpublished::{is_draft, is_marked_as_draft};
 

@@ -83,7 +83,7 @@ fn each_broken_template_is_reported_once_and_the_others_still_work() {
 #[test]
 fn an_undefined_shortcode_that_loses_nothing_gets_only_a_note() {
     for page in ["{{< rows >}}Flour{{< /rows >}}", "{{< chip text=\"Flour\" >}}"] {
-        let site = site("", page, &[]);
+        let site = site("blocks.show = ['rows']", page, &[]);
         assert_shows(&site, "Flour");
         reported(&site, Severity::Note, "is not supported");
     }
@@ -100,7 +100,8 @@ fn a_related_name_gets_a_suggestion_but_no_warning() {
     ] {
         let file = if page.starts_with('<') { "content/index.mdx" } else { "content/index.md" };
         let template_file = format!("templates/components/{template}.html");
-        let site = Project::of(&[("site.toml", ""), (file, page), (&template_file, "{{ body }}")]).generate();
+        let settings = ("site.toml", "blocks.show = ['sack', 'sacks', 'bin2']");
+        let site = Project::of(&[settings, (file, page), (&template_file, "{{ body }}")]).generate();
         assert_shows(&site, "Flour");
         let hint = reported(&site, Severity::Note, "is not supported").hint.clone();
         assert_eq!(hint.unwrap(), format!("did you mean `{template}`?"));

@@ -98,7 +98,7 @@ fn a_key_that_the_sites_settings_disable_is_a_note() {
             ("sidebar_label: C", &["note:2: `sidebar_label` is ignored because `SUMMARY.md`"]),
             ("hide: [toc]", &["note:2: `hide` is ignored in the book layout"]),
             ("sidebar: { badge: New }", &["note:2: `sidebar.badge` is ignored in the book layout"]),
-            ("hidden: true", &[]),
+            ("hidden: true\nsearch: true", &[]),
         ],
     );
 }

@@ -194,6 +194,7 @@ fn pages_with_components_show_what_these_hold() {
                 <Preview>\n    Shown as it is.\n</Preview>\n\n<Chart data={figures} />\n";
     let site = generated(&[
         ("templates/page.html", "{{ page.html | safe }}"),
+        ("site.toml", "blocks.show = ['Preview']"),
         ("content/guide/start.mdx", text),
         ("content/guide/next.md", "# Next\n\n[Start](start.mdx)\n"),
     ]);

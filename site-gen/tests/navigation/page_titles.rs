@@ -41,7 +41,7 @@ fn a_page_is_not_named_after_one_of_its_sections() {
 fn an_included_page_with_a_late_heading_keeps_its_url() {
     let site = Project::of(&[
         ("README.md", "# Orchard"),
-        ("plan.md", "---\ndraft: true\n---\n{{#include hoses.md}}"),
+        ("plan.md", "{{#include hoses.md}}"),
         ("hoses.md", "They drip.\n\n# Costs\n\nLow.\n\n# Repairs"),
     ]);
     assert_contains(site.built().text("hoses/index.html"), &["<title>Hoses"]);

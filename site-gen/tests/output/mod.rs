@@ -4,6 +4,7 @@ mod folder;
 mod incremental_builds;
 mod markdown_copies;
 mod not_found_page;
+mod origin;
 mod printable;
 mod search_index;
 mod sitemap;

@@ -51,7 +51,12 @@ fn a_file_is_withheld_exactly_if_only_unpublished_pages_refer_to_it() {
                 }
                 refers
             });
-            expected.push((format!("{folder}{name}"), by_public || !(by_draft || by_withheld)));
+            // A folder that has only unpublished pages keeps its unlinked files too.
+            let mut above = folder.match_indices('/').map(|(end, _)| &folder[..=end]);
+            let has_page = |folder: &str, page: usize| pages[page].0.starts_with(folder);
+            let is_closed =
+                above.any(|folder| !has_page(folder, 0) && (has_page(folder, 1) || has_page(folder, 2)));
+            expected.push((format!("{folder}{name}"), by_public || !(by_draft || by_withheld || is_closed)));
         }
         for (folder, name, text) in &pages {
             project.write(&format!("content/{folder}{name}"), text);

@@ -104,12 +104,13 @@ fn a_snippet_that_only_unpublished_pages_include_is_withheld() {
 }
 
 #[test]
-fn the_owner_decides_on_a_page_that_only_a_draft_includes() {
+fn a_title_alone_does_not_publish_a_file_that_only_a_draft_includes() {
     let draft = format!("{DRAFT}{{{{#include plan.md}}}}");
     let files =
         [("site.toml", "layout = 'reference'"), ("content/index.md", "# Home"), ("content/next.md", &draft)];
-    build(&files, &[("content/plan.md", "# Plan")])
-        .assert_reports(&["error[access-rule] content/plan.md:1", "`next.md`"]);
+    let site = build_strictly(&files, &[("content/plan.md", "# Plan")]);
+    site.assert_reports(&["note[ignored-setting] content/plan.md", "`next.md`"]);
+    assert!(!site.has("plan"));
 
     for is_draft in [true, false] {
         let site =
@@ -270,7 +271,7 @@ fn a_comment_does_not_withhold_a_file_that_readers_are_told_to_fetch() {
 fn a_file_that_is_fetched_from_another_host_publishes_no_attachment_of_a_draft() {
     let home = "# Home\n\n<!-- a/list.txt -->\n\n```sh\ncurl https://other.example/a/list.txt\n```\n";
     let draft = format!("{DRAFT}[Key](key.pdf)");
-    let pages = [("content/index.md", home), ("content/a/next.md", &draft)];
+    let pages = [("content/index.md", home), ("content/a/index.md", "# A"), ("content/a/next.md", &draft)];
     let site = build_strictly(&pages, &[("content/a/list.txt", "see key.pdf"), ("content/a/key.pdf", "")]);
 
     assert!(site.has("a/list.txt"));

@@ -19,6 +19,13 @@ const EDITS_FOR_EACH_MARKER: usize = if cfg!(slow_tests) { 60 } else { 8 };
 type Marker = (&'static str, &'static [&'static str]);
 
 const NATIVE: &[Marker] = &[
+    ("::: private\n@\n:::", &["\n::: ", "\n:: private", "\n:::private"]),
+    ("::: {.private}\n@\n:::", &["{.private}"]),
+    ("[@]{.private}", &["{.private}"]),
+    ("!!! private\n\n    @", &["\n!!! "]),
+    ("<Private>\n\n@\n\n</Private>", &["<Private>", "</Private>"]),
+    ("{{< private >}}@{{< /private >}}", &["{{< private >}}", "{{< /private >}}"]),
+    ("{%- comment -%}@{%- endcomment -%}", &["{%- comment -%}", "{%- endcomment -%}"]),
     ("<Solution>\n\n@\n\n</Solution>", &["<Solution>", "</Solution>"]),
     ("<solution>@</solution>", &["<solution>", "</solution>"]),
     ("{{< solution >}}\n@\n{{< /solution >}}", &["{{< solution >}}", "{{< /solution >}}"]),
@@ -99,12 +106,21 @@ fn check(files: &[(&str, &str)], markers: &[Marker], write: impl Fn(&Project, &s
         }
     }
 
-    // One build finds the pages that stop it, and a second one publishes the others.
-    for error in project.generate().report.diagnostics.iter().filter(|it| it.severity == Severity::Error) {
-        let name = error.file.rsplit(['/', '\\']).next().unwrap();
-        let text = &pages[name.trim_end_matches(".md")];
-        assert!(markers.iter().all(|(intact, _)| intact != text), "{error:#?}");
-        _ = fs::remove_file(project.join(&format!("docs/{name}")));
+    // Builds find the pages that stop them, until one publishes the others. An undecided name is reported only once.
+    let errors =
+        || project.generate().report.diagnostics.into_iter().filter(|it| it.severity == Severity::Error);
+    while let errors = Vec::from_iter(errors())
+        && !errors.is_empty()
+    {
+        for error in errors {
+            let others =
+                error.message.split("also, at ").skip(1).filter_map(|place| place.split_once(".md:"));
+            for file in others.map(|(file, _)| file).chain([error.file.trim_end_matches(".md")]) {
+                let name = file.rsplit(['/', '\\']).next().unwrap();
+                assert!(markers.iter().all(|(intact, _)| *intact != pages[name]), "{error:#?}");
+                _ = fs::remove_file(project.join(&format!("docs/{name}.md")));
+            }
+        }
     }
     let site = project.generate();
     assert!(!site.report.failed(false), "{:#?}", site.report.diagnostics);
@@ -126,7 +142,7 @@ fn write_page(project: &Project, name: &str, text: &str) {
 #[test]
 fn a_damaged_marker_reveals_nothing_in_a_native_project() {
     let files = [
-        ("site.toml", "content = 'docs'\nwiki_links = true\nparams.teacher = false"),
+        ("site.toml", "content = 'docs'\nwiki_links = true\nparams.teacher = false\nwithhold.myst = []"),
         ("myst.yml", "version: 1"),
         ("templates/components/solution.html", "{% if params.teacher %}{{ body }}{% endif %}"),
     ];

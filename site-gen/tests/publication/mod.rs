@@ -2,6 +2,7 @@
 
 mod attachment_names;
 mod attachments;
+mod blocks;
 mod damaged_markers;
 mod drafts;
 mod hidden_text;
@@ -9,8 +10,11 @@ mod hidden_text_near_code;
 mod hiding_markers;
 mod lfs_pointers;
 mod migrated_exclusions;
+mod ordinary_writing;
 mod page_selection;
 mod privacy_flags;
+mod private_uses;
+mod schedule;
 mod static_files;
 mod theme_files;
 mod undecided;

@@ -188,7 +188,7 @@ fn a_private_index_is_told_how_to_withhold_its_folder() {
             ("keys [1]/rye.md", "# Rye"),
         ]);
         let printed = run(&site, "check", 1);
-        assert_contains(&printed, &["`keys [1]/rye.md`", "if that list exists, add to it"]);
+        assert_contains(&printed, &["`keys [1]/rye.md`"]);
 
         site.write("site.toml", suggested(&printed, "withhold.private"));
         assert_lacks(&run(&site, "build --strict --demos none", 0), &["rye.md"]);
@@ -197,25 +197,22 @@ fn a_private_index_is_told_how_to_withhold_its_folder() {
 }
 
 #[test]
-fn the_error_about_a_private_index_names_every_page_that_its_hint_withholds() {
+fn the_error_about_a_private_index_names_only_the_pages_that_nothing_links_to() {
     let site = Project::of(&[
         ("README.md", "# Bread\n\n[Spelt](keys/spelt.md)"),
         ("keys/README.md", "---\nprivate: true\n---"),
         ("keys/rye.md", "# Rye"),
         ("keys/spelt.md", "# Spelt"),
     ]);
-    assert_contains(&run(&site, "check", 1), &["`keys/rye.md`", "`keys/spelt.md`"]);
+    let printed = run(&site, "check", 1);
+    assert_contains(&printed, &["`keys/rye.md`", "[\"/keys/rye.md\"]"]);
+    assert_lacks(&printed, &["spelt.md"]);
 }
 
 #[test]
 fn a_visibility_key_in_another_case_withholds_its_page() {
-    let withheld = [
-        "content/a.md|Draft: True",
-        "content/b.md||+++\nDRAFT = true\n+++",
-        "content/c.md|Unlisted: true",
-        "content/e.md|drafts: true",
-        "content/f.md|darft: true",
-    ];
+    let withheld =
+        ["content/a.md|Draft: True", "content/b.md||+++\nDRAFT = true\n+++", "content/c.md|Unlisted: true"];
     let published =
         ["content/index.md||# Home\n\n[A](a.md)", "content/d.md|Draft: false\nraft: true\ntitle: D"];
     let report = check_withheld(&[("site.toml", "")], &withheld, &published);

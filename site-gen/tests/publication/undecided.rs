@@ -91,6 +91,7 @@ fn ordinary_code_does_not_stop_the_build() {
         &[
             ("docs/conf.py", "exclude_patterns = ['_build', 'README.md']  # 'staff'"),
             ("docs/README.md", "# A"),
+            ("site.toml", "withhold.sphinx = []"),
         ],
     ] {
         let site = build(&PAGES, files);
@@ -138,4 +139,33 @@ fn the_pages_of_a_quarto_project_are_reported_as_not_converted() {
         "water.qmd",
         "not converted",
     ]);
+}
+
+#[test]
+fn a_project_of_a_generator_without_an_adapter_is_undecided() {
+    for (file, text, name) in [
+        ("docs/conf.py", "extensions = ['sphinx_exercise']\nhide_solutions = True", "Sphinx"),
+        ("docs/_toc.yml", "format: jb-book", "Jupyter Book"),
+        ("myst.yml", "version: 1", "MyST"),
+        ("_quarto.yml", "project:\n  type: book", "Quarto"),
+    ] {
+        assert!(settled(&[(file, text)], &format!("{file}:1:1: a {name} project")).has("docs/staff/pay"));
+    }
+}
+
+#[test]
+fn a_flag_that_is_not_exact_is_undecided_until_one_list_settles_all_pages() {
+    for (flag, key) in [
+        ("tags: [private]\ndraft: false", "tags"),
+        ("tags: [a, draft]", "tags"),
+        ("status: draft", "status"),
+        ("darft: true", "darft"),
+    ] {
+        let page = format!("---\n{flag}\n---\nzzflagged");
+        let pages = [("docs/a.md", page.as_str()), ("docs/b.md", page.as_str())];
+        assert_eq!(settled(&pages, "docs/a.md:2").files_with("zzflagged"), [""; 0], "{flag}");
+
+        let site = build(&pages, &[("site.toml", &format!("withhold.{key} = ['/docs/a.md']"))]);
+        assert!(site.has("docs/b") && !site.has("docs/a"), "{flag}: {:#?}", site.report);
+    }
 }

@@ -7,7 +7,7 @@ use std::rc::Rc;
 use super::files::{ConfigFile, ProjectPaths};
 use crate::Diagnostic;
 use crate::base::formats::javascript::{self, Node};
-use crate::site::publication::undecided::Undecided;
+use crate::site::publication::undecided::{LIST_FILES, Undecided};
 
 /// Substrings that identify a plugin whose purpose is to hide content.
 const HIDING_NAMES: [&str; 10] = [
@@ -22,6 +22,9 @@ const HIDING_NAMES: [&str; 10] = [
     "select-files",
     "unpublish",
 ];
+
+/// The plugins that have such a name, but only encode email addresses.
+const HARMLESS: [&str; 2] = ["jekyll-email-protect", "jekyll-protect-email"];
 
 /// The words, in the singular, with which a name or a script speaks of text that is not for readers.
 const HIDING_WORDS: [&str; 9] = [
@@ -74,6 +77,7 @@ impl<'a> Plugins<'a> {
             name: name.to_owned(),
             problem: file.error_at(text, message),
             files: None,
+            advice: LIST_FILES,
         });
     }
 
@@ -100,7 +104,7 @@ impl<'a> Plugins<'a> {
         for (name, command) in BTreeMap::from_iter(plugins) {
             let scripts =
                 Vec::from_iter(command.split_whitespace().filter_map(|path| self.script(file, path)));
-            if has_hiding_name(name) || hiding_word(command).is_some() {
+            if has_hiding_name(name) && !HARMLESS.contains(&name) || hiding_word(command).is_some() {
                 self.add_hiding(name, file, name, "of its name");
             } else if !scripts.iter().any(|script| self.add_script(name, script)) {
                 others.push(name);

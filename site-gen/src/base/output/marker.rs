@@ -15,7 +15,7 @@ use crate::Error;
 const HEADER: &str = "This folder is made by site-gen, which replaces it as a whole.\n";
 
 /// The number of hexadecimal digits that are kept of each hash.
-const HASH_LENGTH: usize = 16;
+pub(super) const HASH_LENGTH: usize = 16;
 
 /// The files that a build wrote to a folder.
 pub(super) struct Marker {

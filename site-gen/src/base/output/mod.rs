@@ -38,7 +38,7 @@ use bytes::Bytes;
 pub(crate) use added::version_control_path;
 pub(crate) use manifest::Manifest;
 pub(crate) use memory::{Memory, Written};
-pub(crate) use settings::{BuildSettings, DemoQuality};
+pub(crate) use settings::{BuildSettings, DemoQuality, Origin};
 pub(crate) use sizes::Sizes;
 pub(crate) use staged::Staged;
 

@@ -6,10 +6,16 @@ use std::path::Path;
 use serde::{Deserialize, Serialize};
 
 use super::MARKER;
+use super::marker::HASH_LENGTH;
+use crate::base::files::path::{displayed, real_path, shell_word};
+use crate::{BuildOptions, Error};
 
 /// The settings that a build records as a line of JSON in the marker, so that `serve` doesn't undo them.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(crate) struct BuildSettings {
+    /// `None` in a folder from version 0.11, which is public, and which any configuration may replace.
+    #[serde(default)]
+    pub(crate) origin: Option<Origin>,
     pub(crate) base_url: Option<String>,
     pub(crate) has_versions: bool,
     pub(crate) demos: DemoQuality,
@@ -22,6 +28,54 @@ pub(crate) struct BuildSettings {
     /// Whether exercises run, but have no fallback interpreter.
     #[serde(skip)]
     pub(crate) lacks_interpreter: bool,
+}
+
+/// What a site was built from. A build with another origin replaces it only on request.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Origin {
+    edition: Edition,
+    /// A hash of the paths of the configuration and the content, relative to the project. The marker is published.
+    paths: String,
+}
+
+/// Whom a site is for.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+enum Edition {
+    Public,
+}
+
+impl Origin {
+    pub(crate) fn of(options: &BuildOptions, content: &Path) -> Self {
+        let (root, content) = (real_path(options.root()), real_path(content));
+        let mut above = root.ancestors().enumerate();
+        let inside = above.find_map(|(steps, folder)| {
+            Some("../".repeat(steps) + &displayed(content.strip_prefix(folder).ok()?))
+        });
+
+        let config = options.config.file_name().unwrap_or_default().to_string_lossy();
+        let hash = blake3::hash(format!("{config}\n{}", inside.unwrap_or_default()).as_bytes());
+        Self { edition: Edition::Public, paths: hash.to_hex().as_str()[..HASH_LENGTH].to_owned() }
+    }
+
+    /// Checks that the site in `folder`, if there is one, has this origin.
+    ///
+    /// # Errors
+    /// Returns an error if it has another.
+    pub(crate) fn check_folder(&self, folder: &Path) -> Result<(), Error> {
+        if BuildSettings::read(folder)
+            .and_then(|settings| settings.origin)
+            .is_none_or(|origin| origin == *self)
+        {
+            return Ok(());
+        }
+        let name = displayed(folder);
+        Err(Error::Environment(format!(
+            "`{name}` was built from another configuration or content folder; choose another folder with `--out`, or \
+             pass `--out {}` to replace it",
+            shell_word(&name)
+        )))
+    }
 }
 
 /// How a site's demos, exercises and widgets were compiled.
@@ -45,7 +99,9 @@ impl BuildSettings {
 
     /// Describes what would be lost if `preview` replaced this site, which is in `folder`.
     pub(super) fn lost_in(&self, preview: &Self, folder: &Path) -> Option<&'static str> {
-        if preview.lacks_demos && !self.lacks_demos {
+        if self.origin.is_some() && self.origin != preview.origin {
+            Some("it was built from another configuration or content folder")
+        } else if preview.lacks_demos && !self.lacks_demos {
             Some("the demos of this preview are not compiled yet")
         } else if self.is_preview {
             None

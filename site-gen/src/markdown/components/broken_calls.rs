@@ -142,6 +142,27 @@ impl Expansion<'_> {
         }
     }
 
+    /// Reports a line of colons that is left over after a container that hides its body, because it may be that
+    /// container's real end.
+    pub(super) fn report_stray_closer(&mut self, input: &Traced, found: &Found<'_>, parent: &Parent<'_>) {
+        let Some(last) = found.stray_closers.last() else { return };
+        let mut containers =
+            found.calls.iter().filter(|call| call.form == Form::Container && call.end() <= last.start);
+        let hides = |call: &&Call<'_>| {
+            self.templates.names.get(&key(call.name)).is_some_and(|it| self.hides_body(it, call, parent))
+        };
+        let Some(call) = containers.find(hides) else { return };
+
+        let closer = found.stray_closers.iter().find(|closer| call.end() <= closer.start).unwrap_or(last);
+        let message =
+            format!("this line closes nothing, so a `{}` block above it may have ended too early", call.name);
+        self.refuse(
+            input.source_range(closer.clone()),
+            message,
+            "remove the line of colons that doesn't belong",
+        );
+    }
+
     /// Reports the calls that are code only because they are indented, or follow a fence that is never closed. The
     /// Markdown starts at `start`.
     pub(super) fn report_calls_in_code(&mut self, start: usize, root: &Parent<'_>) {

@@ -65,6 +65,8 @@ pub(super) struct Found<'a> {
     /// The tags that may be meant for a call, but are part of none: the opening tags that call no component, and the
     /// closing tags of components that are not open.
     pub(super) unmatched: Vec<Tag<'a>>,
+    /// The lines of colons that close nothing.
+    pub(super) stray_closers: Vec<Range<usize>>,
     /// The keys of the components that have a call with a body.
     pub(super) closed: HashSet<String>,
 }
@@ -78,7 +80,7 @@ pub(super) fn find(
     is_known: impl Fn(&str) -> bool,
 ) -> Found<'_> {
     let code = Code::in_dialect(text, 0, nesting, dialect);
-    let Found { mut calls, mut malformed, mut unmatched, .. } = Found::default();
+    let Found { mut calls, mut malformed, mut unmatched, mut stray_closers, .. } = Found::default();
     let mut open = OpenCalls::default();
     let stack = |form, name| (form, if form == Form::Container { String::new() } else { key(name) });
     let (mut at, mut opened) = (0, HashSet::default());
@@ -106,6 +108,9 @@ pub(super) fn find(
                     form != Form::Container && !is_in_code && !opened.contains(name) && !is_known(name);
                 let meant = is_stray.then(|| similar_open_call(&open, form, name)).flatten();
                 let closed = meant.unwrap_or_else(|| stack(form, name));
+                if form == Form::Container && open.get(&closed).is_none_or(Vec::is_empty) {
+                    stray_closers.push(tag.range.clone());
+                }
                 if let Some(index) = open.get_mut(&closed).and_then(Vec::pop).flatten() {
                     (calls[index].closing, calls[index].is_closing_misspelled) = (Some(tag.range), is_stray);
                 } else if is_known(name) {
@@ -139,7 +144,7 @@ pub(super) fn find(
         }
     }
     let closed = calls.iter().filter(|call| call.closing.is_some()).map(|call| key(call.name)).collect();
-    Found { calls, malformed, unmatched, closed }
+    Found { calls, malformed, unmatched, stray_closers, closed }
 }
 
 /// Reads the line at `start` as a container's opening tag, even if it has a syntax that calls no component, such as

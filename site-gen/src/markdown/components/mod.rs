@@ -27,9 +27,9 @@ use self::arguments::{Arguments, Scope};
 use self::calls::{Call, Found};
 pub(crate) use self::headings::written_headings;
 use self::layout::{Output, Placement};
+use self::names::nearest_field;
 pub(crate) use self::names::refer_to_theme;
-pub(super) use self::names::{LAYOUT_TERMS, definition_hint, is_distinct, is_misspelling};
-use self::names::{key, nearest_field};
+pub(super) use self::names::{LAYOUT_TERMS, definition_hint, is_distinct, is_misspelling, key};
 pub(crate) use self::templates::ComponentTemplates;
 pub(crate) use self::traced::Traced;
 use super::foreign::program;
@@ -248,6 +248,7 @@ impl Expansion<'_> {
             }
         }
 
+        self.report_stray_closer(input, &found, parent);
         self.report_other_tags(input, &found, at..text.len(), parent);
         page.copy(input, at..text.len());
         page

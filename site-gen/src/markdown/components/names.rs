@@ -31,7 +31,7 @@ pub(crate) fn refer_to_theme(problem: &mut Diagnostic, theme: Option<&str>) {
 
 /// Normalizes a name, so that `<FeatureCard>` finds `feature-card.html`. A leading underscore is kept, because themes use
 /// it to tell their own shortcode from a built-in one.
-pub(super) fn key(name: &str) -> String {
+pub(in crate::markdown) fn key(name: &str) -> String {
     let prefix = if name.starts_with('_') { "_" } else { "" };
     format!("{prefix}{}", name.replace(['-', '_'], "").to_lowercase())
 }

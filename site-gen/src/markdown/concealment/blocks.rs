@@ -3,7 +3,7 @@
 
 use std::ops::Range;
 
-use super::{Page, Reason};
+use super::{Page, Reason, attribute_lists};
 use crate::markdown::components::is_misspelling;
 use crate::markdown::html::{self, Token};
 use crate::markdown::source::blocks::Delimiter;
@@ -24,18 +24,13 @@ pub(super) fn may_occur_in(text: &str) -> bool {
         let rest = &text[at..text.floor_char_boundary(at + HEADER_MAX)];
         let header = rest.lines().next().unwrap_or_default();
         html::may_be_invisible(header)
+            || rest.contains(":hidden:")
             || ["content-", "{only}", "{ifconfig}"].iter().any(|it| header.contains(it))
     };
 
     let mut braces = memchr::memchr_iter(b'{', text.as_bytes());
-    braces.any(|at| opens_cell(at) || is_attribute_list(&text[at + 1..]) && may_hide(at))
+    braces.any(|at| opens_cell(at) || attribute_lists::starts_list(&text[at + 1..]) && may_hide(at))
         || memchr::memmem::find_iter(text.as_bytes(), ":::").any(may_hide)
-}
-
-/// Whether the text after a `{` starts like an attribute list. `{hidden}` is a placeholder.
-fn is_attribute_list(text: &str) -> bool {
-    let text = text.trim_start_matches(' ');
-    text.starts_with(['.', ':', '#']) || text.starts_with("style=")
 }
 
 impl Page<'_> {
@@ -59,7 +54,10 @@ impl Page<'_> {
                 }
                 _ if content.starts_with(":::") && !self.code.contains(span.start) => {
                     let header = content.trim_start_matches([':', ' ']);
-                    let reason = reason_for_container(header).filter(|_| !has_template(split_name(header).0));
+                    let has_option =
+                        header.starts_with('{') && option_lines(&text[line_end..]).contains(&"hidden:");
+                    let reason = reason_for_container(header).or(has_option.then_some(Reason::Invisible));
+                    let reason = reason.filter(|_| !has_template(split_name(header).0));
                     reason.map(|reason| (reason, self.container_end(span.clone())))
                 }
                 _ => {
@@ -97,44 +95,22 @@ impl Page<'_> {
 
     /// Returns the spans such as `[text]{.hidden}` in a line, and reports any other attribute list that hides something.
     fn hidden_spans(&mut self, line: Range<usize>) -> Vec<Range<usize>> {
-        let text = self.text;
         let mut spans = Vec::new();
-        for start in text[line.clone()].match_indices('{').map(|(at, _)| line.start + at) {
-            let rest = &text[start + 1..line.end];
-            let Some(length) = rest.find(['{', '}']).filter(|at| rest[*at..].starts_with('}')) else {
-                continue;
-            };
-            let (list, end) = (rest[..length].trim(), start + length + "{}".len());
-            // `{{ .hidden }}` is a template's variable.
-            if !is_attribute_list(list) || text[..start].ends_with(['{', '\\']) || self.code.contains(start) {
-                continue;
-            }
-            let Some(reason) = reason_for_attributes(list) else { continue };
+        for list in attribute_lists::in_line(self.text, line, &self.code) {
+            let Some(reason) = reason_for_attributes(list.attributes) else { continue };
 
-            if let Some(opening) = opening_bracket(&text[line.start..start]) {
-                spans.push(line.start + opening..end);
-                self.report(reason, start..end);
+            if let Some(start) = list.span_start {
+                spans.push(start..list.range.end);
+                self.report(reason, list.range);
             } else {
                 let message =
                     "these attributes can hide only a `:::` block, or a `[span]` on one line".to_owned();
-                let hint = "put the text between `::: {.hidden}` and `:::` instead, or remove the attributes to publish it";
-                self.refuse(start..end, message, hint);
+                let hint = "put the text between `::: private` and `:::` instead, or remove the attributes to publish it";
+                self.refuse(list.range, message, hint);
             }
         }
         spans
     }
-}
-
-/// If `text` ends with a bracketed span, returns the offset of its `[`.
-fn opening_bracket(text: &str) -> Option<usize> {
-    let mut depth = 1;
-    for (at, bracket) in text.strip_suffix(']')?.rmatch_indices(['[', ']']) {
-        depth += if bracket == "]" { 1 } else { -1 };
-        if depth == 0 {
-            return Some(at);
-        }
-    }
-    None
 }
 
 /// Returns the reason to hide a fenced block, given its info string and its lines.
@@ -147,15 +123,21 @@ fn reason_for_fence(info: &str, code: &str) -> Option<Reason> {
             return Some(Reason::Invisible);
         }
     }
-    reason_for_container(&info[info.find('{')?..])
+    if info.starts_with('{') {
+        reason_for_container(info)
+    } else {
+        reason_for_attributes(attribute_lists::in_header(&info[info.find('{')?..]))
+    }
 }
 
 /// Returns the options at the start of a cell: its lines after `#|` or `:`, or those between two `---` lines.
-fn option_lines(code: &str) -> Vec<&str> {
+pub(super) fn option_lines(code: &str) -> Vec<&str> {
     let mut lines = code.lines().map(str::trim).peekable();
     if lines.next_if_eq(&"---").is_some() {
         return lines.take_while(|line| *line != "---").collect();
     }
+    // A line of colons closes the block, or opens another.
+    let lines = lines.take_while(|line| !line.starts_with(":::"));
     lines.map_while(|line| ["#|", "//|", ":"].iter().find_map(|start| line.strip_prefix(start))).collect()
 }
 
@@ -166,6 +148,7 @@ fn is_hiding_option(option: &str) -> bool {
     match option.split_once([':', '=']) {
         Some(("echo" | "include", value)) => matches!(value.trim(), "false" | "False" | "FALSE" | "F"),
         Some(("tags", tags)) => has_hiding_tag(tags),
+        Some(("hidden", value)) => matches!(value.trim(), "" | "true"),
         Some(_) => false,
         None => option.starts_with("- ") && has_hiding_tag(option),
     }
@@ -177,7 +160,7 @@ fn reason_for_container(header: &str) -> Option<Reason> {
         return (!matches!(condition.trim(), "html" | "not latex")).then(|| Reason::unknown(header));
     }
     let class = split_name(header).0.trim_start_matches('.');
-    let list = header.split_once('{').map_or("", |(_, list)| list.split('}').next().unwrap_or_default());
+    let list = attribute_lists::in_header(header);
     reason_for_attributes(&format!(".{class} {list}"))
 }
 

@@ -13,6 +13,7 @@ use crate::markdown::foreign::braces;
 use crate::markdown::hidden::parsed_comments;
 use crate::markdown::source::blocks::{Delimiter, is_unclosed_fence};
 use crate::markdown::source::lines::{last_line, prefix_length};
+use crate::markdown::source::tags::Statement;
 use crate::markdown::{admonitions, link_definition};
 
 const OPENER: &str = "<!--";
@@ -40,7 +41,10 @@ impl CommentSyntax {
         let has = |marker: &str| positions(text, marker).next().is_some();
         let is_unusual_mdx =
             |rest: &str| !rest.split_once("*/").is_some_and(|(_, rest)| rest.starts_with('}'));
-        ["comment %}", "{{/*", "]: # ", "]: <>"].into_iter().chain(REMARK_LABELS).any(has)
+        ["comment %}", "comment%}", "comment -%}", "{{/*", "]: # ", "]: <>"]
+            .into_iter()
+            .chain(REMARK_LABELS)
+            .any(has)
             || self.percent_pairs && has("%%")
             || self.percent_lines && has("%")
             || has("{/*") && text.split("{/*").skip(1).any(is_unusual_mdx)
@@ -105,6 +109,7 @@ impl Page<'_> {
     pub(super) fn hide_comments(&mut self, syntax: CommentSyntax, is_mdx: bool) {
         let (text, markdown_start) = (self.text, self.start);
         let parsed = LazyCell::new(|| parsed_comments(text, markdown_start));
+        let urls = LazyCell::new(|| url_ranges(text));
         let mut comments = Vec::new();
         let mut previous: Option<Comment> = None;
         let mut at = self.start;
@@ -157,24 +162,16 @@ impl Page<'_> {
                     previous.as_ref().map(|comment| comment.range.end)
                 }
                 [b'<', b'!', ..] => self.misspelled_opener(start),
-                [b'%', b'%', ..] if syntax.percent_pairs && !ends_in_url(before) => {
+                [b'%', b'%', ..] if syntax.percent_pairs && !is_in_url(text, &urls, start) => {
                     self.delimited_comment(start, "%%", "%%")
                 }
                 [b'{', b'{', b'/', b'*', ..] if self.dialect.has_shortcodes => {
                     self.delimited_comment(start, "{{/*", "*/}}")
                 }
-                [b'{', b'%', ..] if rest.starts_with("{% endcomment %}") && !self.has_statements() => {
-                    self.never_opened(start..start + "{% endcomment %}".len(), "this `endcomment`");
-                    None
-                }
                 [b'{', b'/', b'*', ..] if is_mdx => self.mdx_comment(start),
                 // An earlier pass has removed a template language's comments, except those in `raw` blocks.
-                [b'{', b'%', ..]
-                    if rest.starts_with("{% comment %}")
-                        && !before.ends_with('{')
-                        && !self.has_statements() =>
-                {
-                    self.delimited_comment(start, "{% comment %}", "{% endcomment %}")
+                [b'{', b'%', ..] if !before.ends_with('{') && !self.has_statements() => {
+                    self.statement_comment(start)
                 }
                 [b'[', ..] if before.ends_with(['\n', ' ', '\t', '>']) || start == self.start => {
                     self.remark(start)
@@ -264,6 +261,13 @@ impl Page<'_> {
 
         // `<!-- a -->` with a later line `b -->`, or `<!-- a --> b --> c` within one paragraph.
         let between = &text[comment.range.end..start];
+        // A comment on one line is complete at the end of its block. But a `-->` that is alone on its line is no arrow.
+        let is_alone = ends_line && last_line(&text[..start]).1.is_empty();
+        let is_in_table = last_line(&text[..comment.range.start]).1.starts_with('|');
+        if !text[comment.range.clone()].contains('\n') && !is_alone && leaves_block(between, is_in_table) {
+            return false;
+        }
+
         let is_in_same_sentence = || {
             !rest_of_line(text, comment.range.end).is_empty()
                 && !between.lines().any(|line| line.trim().is_empty())
@@ -304,19 +308,45 @@ impl Page<'_> {
         Some(self.remove_comment(start..end + closer.len()))
     }
 
+    /// Removes the `{% comment %}` at `start`, if that is one, and returns its end.
+    fn statement_comment(&mut self, start: usize) -> Option<usize> {
+        let text = self.text;
+        let opening = Statement::at(&text[start..])?;
+        let span = start..start + opening.length;
+        if opening.name == "endcomment" {
+            self.never_opened(span, "this `endcomment`");
+            return None;
+        }
+        if opening.name != "comment" {
+            return None;
+        }
+
+        let mut at = span.end;
+        while let Some(found) = self.find("{%", at) {
+            if let Some(closing) = Statement::at(&text[found..]).filter(|it| it.name == "endcomment") {
+                return Some(self.remove_comment(start..found + closing.length));
+            }
+            at = found + 1;
+        }
+        self.never_closed(span.clone(), "this comment", "{% endcomment %}");
+        Some(span.end)
+    }
+
     /// Returns the end of the MDX comment at `start`. The parser removes it, but only if it ends with `*/}`.
     fn mdx_comment(&mut self, start: usize) -> Option<usize> {
         let rest = &self.text[start..];
-        match (braces(rest).map(|length| &rest[..length]), rest.find("*/}")) {
-            (Some(code), _) if code.contains("*/") && !code.contains("*/}") => {
-                Some(self.remove_comment(start..start + code.len()))
-            }
-            (_, Some(length)) => Some(start + length + "*/}".len()),
-            (_, None) => {
-                self.never_closed(start..start + "{/*".len(), "this comment", "*/}");
-                None
-            }
+        if let Some(code) = braces(rest).map(|length| &rest[..length])
+            && code.contains("*/")
+            && !code.contains("*/}")
+        {
+            return Some(self.remove_comment(start..start + code.len()));
         }
+
+        let length = rest.find("*/}");
+        if length.is_none() {
+            self.never_closed(start..start + "{/*".len(), "this comment", "*/}");
+        }
+        Some(start + length? + "*/}".len())
     }
 
     /// Whether the `%` at `start` begins a line of Markdown. The fence of an admonition encloses Markdown too.
@@ -369,10 +399,32 @@ impl Page<'_> {
     }
 }
 
-fn ends_in_url(text: &str) -> bool {
-    text.rsplit(char::is_whitespace)
-        .next()
-        .is_some_and(|word| word.contains("://") && !word.ends_with([')', '>']))
+/// Returns the range from each `://` to the end of its word, in order.
+fn url_ranges(text: &str) -> Vec<Range<usize>> {
+    let mut ranges: Vec<Range<usize>> = Vec::new();
+    for start in positions(text, "://") {
+        if ranges.last().is_none_or(|last| last.end <= start) {
+            ranges.push(
+                start..text[start..].find(char::is_whitespace).map_or(text.len(), |length| start + length),
+            );
+        }
+    }
+    ranges
+}
+
+fn is_in_url(text: &str, urls: &[Range<usize>], at: usize) -> bool {
+    let url = urls.get(urls.partition_point(|url| url.end <= at));
+    url.is_some_and(|url| url.contains(&at)) && !text[..at].ends_with([')', '>'])
+}
+
+/// Whether a paragraph, a list item or a table cell ends in the text `between` two places.
+fn leaves_block(between: &str, is_in_table: bool) -> bool {
+    let starts_block = |line: &str| {
+        let (prefix, content) = line.split_at(prefix_length(line));
+        let is_item = prefix.contains(|c: char| !c.is_whitespace() && c != '>');
+        is_item || content.starts_with(['#', '|']) || content.trim().is_empty() && line.ends_with('\n')
+    };
+    is_in_table && between.contains(['|', '\n']) || between.split_inclusive('\n').skip(1).any(starts_block)
 }
 
 /// Whether the next line starts a block at the top level.

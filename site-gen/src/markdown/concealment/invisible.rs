@@ -1,13 +1,13 @@
 //! Elements that browsers don't display, such as `<div hidden>`.
 
 use super::markers::Markers;
-use super::{Page, Reason, TemplateLanguage};
+use super::{Page, Reason, TemplateLanguage, attribute_lists};
 use crate::markdown::html::{self, Invisibility, Token, Verdict};
 use crate::markdown::source::closing_tags::ClosingTags;
-use crate::markdown::source::tags::{Kind, Tag};
+use crate::markdown::source::tags::{Kind, Tag, split_name};
 use crate::markdown::{Dialect, Source};
 
-impl Markers {
+impl Markers<'_> {
     /// Whether a file has the start tag of an element that [`Page::hide_invisible_elements`] may remove.
     pub(super) fn may_have_invisible(self, source: Source<'_>, language: Option<TemplateLanguage>) -> bool {
         let Source { text, dialect, .. } = source;
@@ -35,6 +35,12 @@ impl Markers {
             return language != TemplateLanguage::Vue
                 && (tag.arguments.is_empty() || !dialect.has_components);
         }
+        let is_private = |class| self.blocks.hides_class(class);
+        if tag.arguments.contains("class")
+            && attribute_lists::classes(tag.arguments).into_iter().any(is_private)
+        {
+            return true;
+        }
         if !html::may_be_invisible(tag.arguments) {
             return false;
         }
@@ -53,7 +59,11 @@ impl Markers {
 
 impl Page<'_> {
     /// Hides the invisible elements. A call of one of the site's own components is left to its template.
-    pub(super) fn hide_invisible_elements(&mut self, markers: Markers, has_template: &dyn Fn(&str) -> bool) {
+    pub(super) fn hide_invisible_elements(
+        &mut self,
+        markers: Markers<'_>,
+        has_template: &dyn Fn(&str) -> bool,
+    ) {
         let text = self.text;
         let closing_tags = ClosingTags::of(text);
         // The names whose end tag was not found. Searching the whole page again would take quadratic time.
@@ -71,7 +81,10 @@ impl Page<'_> {
             let is_call = has_template(name) && (!is_html || name != lowercase);
             // `<template>` and `<some hidden file>` may be placeholders in a sentence.
             let is_placeholder = (!is_html || arguments.is_empty()) && !closing_tags.has_element(name);
-            if is_call || is_placeholder {
+            let is_prose = kind == Kind::Opening
+                && !html::is_void(&lowercase)
+                && is_prose(text, range.start, arguments, &closing_tags);
+            if is_call || is_placeholder || is_prose {
                 continue;
             }
 
@@ -106,7 +119,7 @@ impl Page<'_> {
             self.hidden.push(range.start..at);
             self.report(Reason::Invisible, range);
         }
-        self.report_incomplete_tags();
+        self.report_incomplete_tags(&closing_tags);
     }
 
     /// Returns the offset at which a later tag ends an item or cell that has no end tag of its own.
@@ -130,18 +143,32 @@ impl Page<'_> {
     }
 
     /// Reports the first start tag that would be invisible if it didn't lack a quote or its `>`.
-    fn report_incomplete_tags(&mut self) {
+    fn report_incomplete_tags(&mut self, closing_tags: &ClosingTags) {
         let text = self.text;
         let mut at = self.start;
         while let Some(start) = self.find("<", at) {
             at = start + 1;
             let is_escaped = text[..start].ends_with('\\');
-            if !is_escaped && is_incomplete_and_invisible(&text[start..]) && Tag::at(text, start).is_none() {
+            let attributes = || split_name(text[at..].split(['<', '>', '\n']).next().unwrap_or_default()).1;
+            if !is_escaped
+                && is_incomplete_and_invisible(&text[start..])
+                && Tag::at(text, start).is_none()
+                && !is_prose(text, start, attributes(), closing_tags)
+            {
                 let message = "the tag of this invisible element is incomplete".to_owned();
                 return self.refuse(start..at, message, "add the missing quote or `>`");
             }
         }
     }
+}
+
+/// Whether the `<` at `start` is a sign in a sentence, as in `j<i is hidden`: words without values follow its name, and
+/// it is joined to a word or has no end tag. `attributes` is the text after the name.
+fn is_prose(text: &str, start: usize, attributes: &str, closing_tags: &ClosingTags) -> bool {
+    let has_words = !attributes.contains('=') && attributes.split_whitespace().count() > 1;
+    has_words
+        && (text[..start].ends_with(char::is_alphanumeric)
+            || !closing_tags.has_element(split_name(&text[start + 1..]).0))
 }
 
 /// Whether the malformed tag at the start of `text` is invisible, if it ends with its line and its quotes are ignored.

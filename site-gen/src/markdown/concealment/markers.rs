@@ -1,5 +1,5 @@
-//! The pass that honors the markers that hide text in every kind of project: comments, invisible elements, and hidden
-//! blocks. A marker that it can't honor is an error.
+//! The pass that honors the markers that hide text in every kind of project: comments, private and hidden blocks,
+//! and invisible elements. A marker that it can't honor is an error.
 
 use std::ops::Range;
 
@@ -7,13 +7,13 @@ use serde_json::Value;
 
 use super::comments::CommentSyntax;
 use super::conditions::Scope;
-use super::{Page, TemplateLanguage, blocks, private_names};
+use super::{BlockRules, Page, TemplateLanguage, blocks};
 use crate::Diagnostic;
 use crate::base::diagnostic::Place;
 use crate::markdown::shortcode::Shortcode;
 use crate::markdown::source::code::{Code, Nesting};
 use crate::markdown::source::tags::{self, Form};
-use crate::markdown::{Source, Traced};
+use crate::markdown::{Rewritten, Source, Traced};
 
 /// The delimiters of the code that isn't written as Markdown, apart from shortcodes.
 const CODE_DELIMITERS: [(&str, &str); 4] = [
@@ -25,13 +25,14 @@ const CODE_DELIMITERS: [(&str, &str); 4] = [
 
 /// The settings that decide what a project's markers mean.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct Markers {
+pub(crate) struct Markers<'a> {
+    pub(crate) blocks: BlockRules<'a>,
     pub(crate) comments: CommentSyntax,
     /// Whether raw HTML is trusted, so that the site's own scripts may reveal an invisible element.
     pub(crate) trust_raw_html: bool,
 }
 
-impl Markers {
+impl Markers<'_> {
     /// Returns the text without its hidden parts, and the diagnostics for those parts. Returns `None` if there is nothing
     /// to change or report. `has_template` returns whether the site defines the component with a given name, and
     /// `is_original` whether a migrated project defines it for its original generator.
@@ -41,27 +42,33 @@ impl Markers {
         language: Option<TemplateLanguage>,
         has_template: &dyn Fn(&str) -> bool,
         is_original: &dyn Fn(&str) -> bool,
-    ) -> Option<(String, Vec<Diagnostic>)> {
+    ) -> Option<Rewritten> {
         // Finding the code takes longer than everything else, and most pages have no marker.
         let has_blocks = blocks::may_occur_in(source.text);
         let has_elements = self.may_have_invisible(source, language);
-        let has_private_name = private_names::candidates(source.text).next().is_some();
-        if !has_blocks && !has_elements && !has_private_name && !self.comments.needs_search(source.text) {
+        let has_names = self.blocks.may_apply_to(source.text);
+        if !has_blocks && !has_elements && !has_names && !self.comments.needs_search(source.text) {
             return None;
         }
 
         let mut page = page_of(source, language);
         page.hide_comments(self.comments, source.is_mdx() || source.dialect.has_components);
+        let named = has_names.then(|| page.named_blocks(has_template));
+        let private_text =
+            named.as_ref().map_or_default(|named| page.hide_private_blocks(named, self.blocks));
         if has_blocks {
             page.hide_blocks(has_template);
         }
         if has_elements {
             page.hide_invisible_elements(self, has_template);
         }
-        if has_private_name {
-            page.refuse_private_blocks(&|name| has_template(name) || is_original(name));
-        }
-        page.finish(source.path)
+        let questions = named.map_or_default(|named| {
+            page.ask_about_blocks(&named, self.blocks, source.path, has_template, is_original)
+        });
+
+        let (visible, problems) =
+            page.finish(source.path).map_or_default(|(text, problems)| (Some(text), problems));
+        Some(Rewritten { visible, expanded: None, problems, private_text, questions })
     }
 
     /// Removes the invisible elements that components have written into `expanded`, the expansion of `source`.

@@ -4,6 +4,8 @@
 //! Text under a condition that cannot be evaluated is removed too, and reported. A marker whose extent is in doubt is an
 //! error.
 
+mod attribute_lists;
+mod audiences;
 mod blocks;
 mod comments;
 mod components;
@@ -13,8 +15,10 @@ mod delimiters;
 mod elements;
 mod expressions;
 mod invisible;
+mod known_names;
 mod markers;
-pub(super) mod private_names;
+mod named_blocks;
+mod private_names;
 pub(super) mod shortcode_bodies;
 mod statements;
 
@@ -23,6 +27,7 @@ use std::ops::Range;
 
 use serde_json::Value;
 
+pub(crate) use self::audiences::{BlockNames, BlockQuestion, BlockRules, Doubt, ProjectKind, SOLUTION};
 pub(crate) use self::comments::CommentSyntax;
 pub(crate) use self::components::Components;
 use self::conditions::Scope;

@@ -122,6 +122,11 @@ pub(in crate::markdown) fn as_title(name: &str) -> String {
     first.to_ascii_uppercase() + &rest.to_ascii_lowercase()
 }
 
+/// Whether a container with this name has a built-in meaning.
+pub(in crate::markdown) fn is_container(name: &str) -> bool {
+    named(name).is_some()
+}
+
 fn named(name: &str) -> Option<ContainerKind> {
     Some(match name.to_ascii_lowercase().as_str() {
         "details" | "collapse" | "expand" | "spoiler" | "accordion" => {

@@ -25,7 +25,7 @@ pub(crate) enum Privacy {
     Private,
 }
 
-/// A key and a value that withhold their file.
+/// A key and a value that withhold their file, or suggest that it should be withheld.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Flag {
     pub(crate) key: String,
@@ -87,8 +87,18 @@ const DOCUMENTS: [&str; 10] =
 /// The number of bytes at the start of a file other than a page in which [`of_file`] looks for a flag.
 pub(crate) const HEAD_BYTES: usize = 16 << 10;
 
-/// Returns the strictest flag of a page.
+/// Returns the strictest of a page's [exact](Flag::is_exact) flags.
 pub(crate) fn of_page(text: &str) -> Option<Flag> {
+    all(text).into_iter().filter(Flag::is_exact).max_by_key(|flag| flag.privacy)
+}
+
+/// Returns the flags that only suggest that a page is private, unless it has an exact one.
+pub(crate) fn doubts(text: &str) -> Vec<Flag> {
+    let flags = all(text);
+    if flags.iter().any(Flag::is_exact) { Vec::new() } else { flags }
+}
+
+fn all(text: &str) -> Vec<Flag> {
     let end = front_matter::length(text);
     let head = &text[..end];
     // Parsing is slow, and few pages have such a key.
@@ -102,23 +112,29 @@ pub(crate) fn of_page(text: &str) -> Option<Flag> {
     let parsed =
         if has_candidate { guard::catch_panic(|| front_matter::values(head)).flatten() } else { None };
 
-    let flags = match parsed {
-        Some(entries) => {
-            let entries = Value::from_iter(entries);
-            let located = in_values(&entries)
-                .map(|(key, privacy)| Flag::new(key, privacy, values::locate(head, key).1.start, true));
-            located.chain(in_lines(text, end)).collect()
-        }
-        None => in_lines(text, 0),
+    let mut flags = in_lines(text, end);
+    let Some(entries) = parsed.map(Value::from_iter) else {
+        flags.extend(in_lines(head, 0));
+        return flags;
     };
-    flags.into_iter().max_by_key(|flag| flag.privacy)
+
+    // Among other tags, a word such as `private` may be a subject. A template may add `draft: false` to every page, so
+    // that doesn't outweigh a lone tag.
+    let tags_are_subjects = entries["draft"] == false && values::list(&entries[TAGS]).len() > 1;
+    for (key, privacy) in in_values(&entries) {
+        if key != TAGS || !tags_are_subjects {
+            flags.push(Flag::new(key, privacy, values::locate(head, key).1.start, true));
+        }
+    }
+    flags
 }
 
-/// Like [`of_page`], for a file in any format.
+/// Returns the strictest flag of a file in any format. An exact flag takes precedence.
 pub(crate) fn of_file(path: &SourcePath, bytes: &[u8]) -> Option<Flag> {
     let extension = path.name().rsplit_once('.').unwrap_or_default().1.to_ascii_lowercase();
     let head = bytes[..bytes.len().min(HEAD_BYTES)].utf8_chunks().next()?.valid();
     let head = head.trim_start_matches('\u{feff}');
+    let of_page = |text: &str| all(text).into_iter().max_by_key(|flag| (flag.is_exact(), flag.privacy));
 
     match extension.as_str() {
         // Here, `---` starts the data, in which `private: true` may mean anything.
@@ -294,6 +310,13 @@ fn after_preamble(text: &str) -> Option<&str> {
 }
 
 impl Flag {
+    /// Whether the flag has only one meaning. A tag, `status: draft` and a misspelled key may have others.
+    pub(crate) fn is_exact(&self) -> bool {
+        let key = plain_key(&self.key);
+        let is_private_state = STATES.contains(&key.as_str()) && self.privacy == Privacy::Private;
+        is_private_state || key == PASSWORD || BOOLEAN_FLAGS.iter().any(|(name, ..)| key == *name)
+    }
+
     fn new(key: &str, privacy: Privacy, start: usize, is_in_front_matter: bool) -> Self {
         let span = (plain_key(key) != PASSWORD).then_some(start..start + key.len());
         Self { key: key.to_owned(), privacy, span, is_in_front_matter }
@@ -338,7 +361,7 @@ mod tests {
             "---\ntags:\n  - '#draft'\n---",
             "---\ntitle: a: b\ntags: [exams, private]\n---",
         ] {
-            assert!(of_page(&format!("{head}\n\nText")).is_some(), "{head}");
+            assert!(!all(&format!("{head}\n\nText")).is_empty(), "{head}");
         }
     }
 
@@ -358,7 +381,7 @@ mod tests {
             "# Connect\n\nhost: localhost\npassword: postgres",
             "# RFC\n\n---\n\nStatus: draft",
         ] {
-            assert_eq!(of_page(text), None, "{text}");
+            assert_eq!(all(text), [], "{text}");
         }
     }
 

@@ -89,6 +89,8 @@ pub(crate) const KEYS: &[Key] = &[
     native(&["l10n"], Kind::Table("l10n")),
     native(&["l10n.sourceCommit"], Kind::Any),
     common(&["glossary"], Kind::Flag),
+    common(&["solutions"], Kind::Any),
+    native(&["publishDate"], Kind::Any),
     // Search.
     common(&["search", "pagefind", "exclude_search", "excludeSearch", "search_exclude"], Kind::Flag),
     native(&["search", "pagefind"], Kind::Table("search")),

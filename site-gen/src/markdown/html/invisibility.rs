@@ -1,14 +1,13 @@
 //! Recognizes the attributes that make an element invisible.
 
 use super::Tag;
-use crate::markdown::concealment::private_names::is_for_staff;
 
 /// The declarations that hide an element, in lowercase and without spaces.
 const HIDING_DECLARATIONS: [&str; 5] =
     ["content-visibility:hidden", "display:none", "opacity:0", "visibility:collapse", "visibility:hidden"];
 
-/// The classes that hide an element in mdBook, Quarto and the common CSS frameworks.
-const HIDING_CLASSES: [&str; 3] = ["d-none", "hidden", "is-hidden"];
+/// The classes that hide an element in mdBook, Quarto and the common CSS frameworks, and our own.
+const HIDING_CLASSES: [&str; 4] = ["d-none", "hidden", "is-hidden", "teacher-only"];
 
 /// The starts of Tailwind's classes that display an element.
 const DISPLAY_UTILITIES: [&str; 7] = ["block", "contents", "flex", "grid", "inline", "list-item", "table"];
@@ -29,7 +28,7 @@ pub(in crate::markdown) fn may_be_invisible(markup: &str) -> bool {
     let markup = markup.to_ascii_lowercase();
     // One typo leaves one half of a marker intact.
     let halves = ["hid", "den", "display", "none", "visibility", "collapse", "opacity"];
-    halves.iter().chain(&["only", "note"]).any(|word| markup.contains(word))
+    halves.iter().chain(&["teacher-only"]).any(|word| markup.contains(word))
 }
 
 /// Whether `written` is `marker`, with at most one typo. In `opacity:0`, any other value is one edit away.
@@ -44,10 +43,12 @@ impl Tag<'_> {
     pub(in crate::markdown) fn invisibility(&self) -> Option<Invisibility> {
         // A reader can reveal an element with `hidden="until-found"`, and JSX turns the attribute off with `{false}`.
         let is_on = |value: &str| value != "until-found" && value != "{false}";
+        // `.hidden` is a class, `#hidden` an ID, `:hidden` a binding, and `hidden:` a key in a sample.
+        let is_attribute = |name: &str| name.chars().all(char::is_alphanumeric);
         let is_hidden = |matches: fn(&str, &str) -> bool| {
             self.attributes
                 .iter()
-                .any(|(name, value)| matches(name, "hidden") && is_on(value) && !name.starts_with(['.', ':']))
+                .any(|(name, value)| matches(name, "hidden") && is_on(value) && is_attribute(name))
                 || self.has_hiding_style(matches)
         };
 
@@ -89,7 +90,7 @@ impl Tag<'_> {
             }
             None => class.starts_with("d-") && !class.ends_with("-none"),
         };
-        let hides = |class: &&str| HIDING_CLASSES.contains(class) || is_for_staff(class);
+        let hides = |class: &&str| HIDING_CLASSES.contains(class);
         classes.iter().any(hides) && !classes.iter().any(reveals)
     }
 }

@@ -348,7 +348,9 @@ impl<'a> Scanner<'a> {
         let is_typo = admonitions::style_of_name(name.trim_end_matches('s')).is_some();
         // `::: div` and `::: section` only affect layout, so they are not reported.
         let is_element = matches!(name, "div" | "section");
-        if !is_element {
+        let mut names = content.split([':', ' ', '{', '}', '.', '[']);
+        let is_declared = names.any(|name| self.prepared.inputs.settings.blocks.is_shown(name));
+        if !is_element && !is_declared {
             self.prepared.problems.push(if is_typo { problem } else { problem.note() });
         }
 

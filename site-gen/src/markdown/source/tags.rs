@@ -102,7 +102,11 @@ impl<'a> Tag<'a> {
     fn container(text: &'a str) -> Option<Self> {
         let line = text.lines().next()?.trim_end();
         let (name, rest) = split_name(line.trim_start_matches(':').trim_start());
+        // Pandoc allows a row of colons after an opener's attributes.
+        let attributes = rest.trim_end_matches(':').trim();
+        let is_decorated = rest.ends_with("::::") && (attributes.is_empty() || attributes.starts_with('{'));
         let (kind, arguments) = match rest.strip_suffix(":::") {
+            Some(_) if is_decorated => (Kind::Opening, attributes),
             Some(rest) => (Kind::SelfClosing, rest),
             None if name.is_empty() && rest.is_empty() => (Kind::Closing, rest),
             None => (Kind::Opening, rest),

@@ -5,7 +5,7 @@ use std::path::Path;
 use super::{Context, Linked};
 use crate::base::catalog::Demo;
 use crate::base::files::path::displayed;
-use crate::base::output::{BuildSettings, DemoQuality};
+use crate::base::output::{BuildSettings, DemoQuality, Origin};
 use crate::demos::exercise_runtime::{self, ExerciseRuntime};
 use crate::demos::packs::Loader;
 use crate::demos::{self, LiveDemos, process_group};
@@ -35,7 +35,7 @@ pub(crate) struct Checked {
     /// Whether the same inputs will always produce this site. False if the Git history lacks a commit that may be
     /// fetched later.
     pub(super) is_final: bool,
-    /// The error for the code and settings that probably hide something, until the owner settles them.
+    /// The error for everything that may be private, until the owner settles it.
     pub(in crate::pipeline) undecided: Option<Diagnostic>,
 }
 
@@ -68,6 +68,7 @@ impl Checked {
         let has_only_static_previews = shows_demo && self.live.is_none();
         let lacks_module = packs.jobs.lack_a_module() || has_only_static_previews;
         BuildSettings {
+            origin: Some(Origin::of(options, &self.context.folders.content)),
             base_url: config.base_url.clone(),
             has_versions: config.frame.versions.is_some(),
             demos,
@@ -145,7 +146,7 @@ pub(in crate::pipeline) fn check(
     problems.outside_content.extend(site.misplaced_passwords(&folders.content, &theme));
 
     let withheld = inventory.iter().filter(|file| file.status == FileStatus::Withheld).count();
-    let undecided = site.undecided();
+    let undecided = site.undecided(&config, &theme, &folders.content);
     let checked =
         Checked { context, config, theme, site, live, lacks_interpreter, withheld, is_final, undecided };
     Ok((checked, Findings { problems, times }))

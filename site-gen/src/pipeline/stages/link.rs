@@ -88,6 +88,7 @@ pub(in crate::pipeline) fn link(inputs: Inputs, parsed: Parsed, progress: &dyn P
     // A file that another page includes may not be a page itself, or may be as private as the pages that include it.
     omissions.non_pages.extend(site::remove_partials(&mut documents, &tree.brought, config));
     omissions.non_pages.extend(selection.withhold_snippets(&documents, config));
+    omissions.non_pages.extend(selection.withhold_commented_entries(&documents, config));
     problems.add_pages(&documents, &selection, config);
     problems.content.extend(documents.iter().filter_map(|page| config.privacy_note(page)));
     problems.content.extend(lints::malformed_entry::check(&documents, config));
@@ -99,6 +100,7 @@ pub(in crate::pipeline) fn link(inputs: Inputs, parsed: Parsed, progress: &dyn P
     let mut site;
     (site, omissions.assembly) = Site::of_selection(documents, tree.files, selection, &hidden, config);
     site.page_data.dates = dates;
+    problems.content.extend(site.unlist_hidden_pages(config));
     linker.apply_theme_and_settings(&mut site, is_incomplete, &mut problems);
     problems.content.extend(linker.withhold_files(
         &mut site,
@@ -274,7 +276,7 @@ impl Linker<'_> {
     fn check_withholding(&self, site: &Site, other_configs: &[OtherConfig]) -> Vec<Diagnostic> {
         let mut reports = Vec::from_iter(other_configs.iter().filter_map(|other| other.report(site)));
         reports.extend(site.unmatched_patterns(self.config));
-        reports.extend(site.undecided_companions(self.config));
+
         reports
     }
 }
@@ -298,6 +300,7 @@ impl Linked {
     /// Returns the status of each source file.
     pub(in crate::pipeline) fn into_file_list(self) -> FileList {
         let Self {
+            context,
             config,
             theme,
             mut site,
@@ -312,7 +315,9 @@ impl Linked {
 
         let is_config_note = |it: &&Diagnostic| it.is(RuleId::Config) && it.severity == Severity::Note;
         // The owner needs this list to decide what to withhold.
-        let undecided = site.undecided().map(|error| Diagnostic { severity: Severity::Warning, ..error });
+        let undecided = site
+            .undecided(&config, &theme, &context.folders.content)
+            .map(|error| Diagnostic { severity: Severity::Warning, ..error });
         FileList {
             files,
             notes: problems.outside_content.iter().filter(is_config_note).cloned().chain(undecided).collect(),
@@ -320,6 +325,7 @@ impl Linked {
             diagnostics: if is_incomplete { problems.outside_content } else { Vec::new() },
             progress_key: config.progress_key.unwrap_or_default(),
             inferred_withhold: site.nested_file_patterns(),
+            inferred_declarations: site.inferred_declarations(),
         }
     }
 }

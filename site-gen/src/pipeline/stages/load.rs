@@ -108,6 +108,7 @@ fn select(
     selected.selection.other_configs =
         other_configs::find(found, &selected.selection, options, &clock, progress);
     selected.requested.extend(selected.selection.other_configs.iter().map(|other| other.file.clone()));
+    selected.selection.apply_schedule(&mut tree, config, &clock);
     // Any of these selections may have read the date, which fails if `SOURCE_DATE_EPOCH` is invalid.
     clock.check()?;
     other_configs::skip_unapplied_config(&mut selected.selection);
@@ -162,7 +163,8 @@ impl PartialInputs {
         let mut theme = Theme::read_without(&theme_folders, &selected.withheld_from_theme, sources)?;
         let template_keys = lints::ignored_front_matter::keys_in_templates(&theme);
         let template_folders = theme_folders.iter().map(|(templates, _)| templates.clone()).collect();
-        let components = SiteComponents::load(&mut theme, template_folders, &config, &mut diagnostics);
+        let mut components = SiteComponents::load(&mut theme, template_folders, &config, &mut diagnostics);
+        components.solutions = selected.selection.solutions.clone();
 
         Ok(Self {
             config,
@@ -196,7 +198,7 @@ impl PartialInputs {
         let Self { config, folders, tree, selection, components, .. } = self;
         let sandbox = Sandbox::new(&folders.content, options.root(), &config.project)?.withholding(selection);
         (self.page_inputs, self.definitions) =
-            tree.load_pages(&sandbox, config, components, sources, &mut selection.includers);
+            tree.load_pages(&sandbox, config, components, sources, selection);
         self.requested.extend(sandbox.into_requested());
         Ok(())
     }
@@ -237,7 +239,9 @@ impl PartialInputs {
     }
 
     fn load_exercises(&mut self, options: &BuildOptions) {
-        self.requested.extend(site::exercises::load(&mut self.config, options, &mut self.diagnostics));
+        let Self { config, components, selection, diagnostics, .. } = self;
+        let questions = &mut selection.passages.exercise_questions;
+        self.requested.extend(site::exercises::load(config, components, options, questions, diagnostics));
     }
 
     fn load_dates(&mut self) {

@@ -79,7 +79,7 @@ fn withholds(name: &str, value: &Value<'_>) -> bool {
         (name, value.get_ref()),
         ("withhold", DeValue::Table(_) | DeValue::Array(_) | DeValue::String(_))
             | ("exercise_solutions", DeValue::Boolean(false))
-    )
+    ) || name == "blocks" && value.get_ref().as_table().is_some_and(|table| table.contains_key("private"))
 }
 
 /// Returns the entries of all tables in `value`, at any depth.

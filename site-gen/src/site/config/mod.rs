@@ -4,12 +4,13 @@
 //! line number. Read it first, and then:
 //!
 //! 1. `keys` lists every key.
-//! 2. `content`, `branding`, `frame` and `named_tables` read groups of keys, and `misplaced` finds keys in the wrong
+//! 2. `audiences`, `content`, `branding`, `frame` and `named_tables` read groups of keys, and `misplaced` finds keys in the wrong
 //!    table.
 //! 3. `pack_config`, `widgets` and `syntaxes` hold the demo packs, widgets and grammars that the keys name.
 //! 4. `project` holds what an adapter detected in another generator's project.
 //! 5. `inferred` and `progress_key` derive missing values from the pages.
 
+mod audiences;
 mod branding;
 mod content;
 mod frame;
@@ -36,6 +37,7 @@ use self::syntaxes::Syntaxes;
 use super::Contents;
 use super::branding::frame::Frame;
 use super::branding::{BrandAssets, Branding, NamedFile, Source};
+use super::publication::schedule::Release;
 use super::urls::url_style::UrlStyle;
 use crate::base::diagnostic::alternatives;
 use crate::base::diagnostic::lookalikes;
@@ -45,7 +47,7 @@ use crate::base::locale::language;
 use crate::base::locale::typography::Typography;
 use crate::base::web::allow_list::AllowList;
 use crate::base::web::url::is_address;
-use crate::markdown::Dialect;
+use crate::markdown::{BlockNames, Dialect, ProjectKind};
 use crate::{BuildOptions, Diagnostic, Severity};
 
 /// The settings that a [`Site`](super::Site) carries, for the code that receives only the site.
@@ -158,8 +160,12 @@ pub struct Config {
     pub(crate) widgets: BTreeMap<String, self::widgets::Widget>,
     /// The enabled exercises, by name.
     pub(crate) exercises: BTreeMap<String, super::exercises::Entry>,
-    /// Whether pages include the exercises' solutions.
-    pub(crate) exercise_solutions: bool,
+    /// Whether pages include the exercises' solutions. The default is `solutions`, or else `true`.
+    pub(crate) exercise_solutions: Option<bool>,
+    /// When the `solution` blocks are published, if `site.toml` says so.
+    pub(crate) solutions: Option<Release>,
+    /// The names of the private blocks, and of those that are known to be public.
+    pub(crate) blocks: BlockNames,
     /// The severity that the author has configured for diagnostic rules, by rule name.
     pub rules: BTreeMap<String, Level>,
 }
@@ -221,7 +227,9 @@ impl Default for Config {
             dialect: Dialect::default(),
             widgets: BTreeMap::new(),
             exercises: BTreeMap::new(),
-            exercise_solutions: true,
+            exercise_solutions: None,
+            solutions: None,
+            blocks: BlockNames::default(),
             rules: BTreeMap::new(),
         }
     }
@@ -251,6 +259,13 @@ impl Config {
         self.branding
             .fill_from(std::mem::take(&mut project.branding), |key| self.branding_keys.contains_key(key));
         std::mem::take(&mut self.content_keys).apply(&mut project);
+        self.blocks.project = if project.is_migrated() {
+            ProjectKind::Migrated
+        } else if options.config.exists() {
+            ProjectKind::Native
+        } else {
+            ProjectKind::Plain
+        };
 
         if self.title.is_empty() {
             self.title = project.metadata.title.clone().unwrap_or_default();

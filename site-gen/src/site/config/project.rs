@@ -255,6 +255,8 @@ pub(crate) struct PageRules {
     /// Whether the generator is configured to publish some drafts. If so, the adapter is responsible for withholding
     /// the rest.
     pub(crate) publishes_drafts: bool,
+    /// Whether `draft: true` is the generator's own flag, so that it decides on a draft's translations.
+    pub(crate) has_draft_flag: bool,
     /// Whether the generator copies files that no page refers to, even if the content folder is the project's root.
     pub(crate) copies_all_files: bool,
     /// Whether the front matter key `layout` names a template of the original theme, even if its value is `home`.

@@ -15,7 +15,9 @@ use crate::base::diagnostic::{Place, alternatives};
 use crate::base::execution::guard;
 use crate::base::files::path::SourcePath;
 use crate::base::formats::text::{self, ReadError};
-use crate::markdown::{self, Document, EXERCISE, Mark, ParseOptions, Piece, WIDGET};
+use crate::markdown::{
+    self, BlockQuestion, Document, EXERCISE, Mark, ParseOptions, Piece, Rewritten, WIDGET,
+};
 use crate::{Diagnostic, Severity};
 
 /// The keys of `exercise.toml`.
@@ -84,6 +86,9 @@ pub(super) struct Reader<'a> {
     /// The folder of `site.toml`.
     pub(super) root: &'a Path,
     pub(super) options: ParseOptions,
+    /// Removes hidden text and expands components, as in a page.
+    pub(super) rewrite: &'a dyn Fn(&str) -> Rewritten,
+    pub(super) questions: &'a mut Vec<BlockQuestion>,
     pub(super) problems: Vec<Diagnostic>,
     /// The files that models import, whether or not they exist.
     pub(super) imported: Vec<PathBuf>,
@@ -113,11 +118,13 @@ impl Reader<'_> {
         let parsed = task.as_ref().and_then(|file| self.markdown(&file.text, &file.name, None));
         let model = imports::expand(&model?, folder, self.root, &mut self.imported, &mut self.problems);
         let trust = self.options.trust_raw_html.to_string();
+        let (manifest, task) = (manifest?, parsed?);
+        let hints = String::from_iter(manifest.hints.iter().flat_map(|hint| [&*hint.text, "\0"]));
         Some(Folder {
             id: id.to_owned(),
-            key: hash::key(&[&settings?.text, &task?.text, &model, &trust]),
-            manifest: manifest?,
-            task: parsed?,
+            key: hash::key(&[&settings?.text, &task.text, &hints, &model, &trust]),
+            manifest,
+            task,
             starter: starter.map(|file| file.text),
             solution: solution?.text,
             model,
@@ -228,23 +235,33 @@ impl Reader<'_> {
 
     fn hint(&mut self, file: &File, value: &Spanned<DeValue<'_>>) -> Option<Document> {
         let text = self.string(file, "a hint", value)?;
-        self.markdown(text, &file.name, Some(&Place::of(&file.text, value.span())))
+        let hint = self.markdown(text, &file.name, Some(&Place::of(&file.text, value.span())));
+        // A hint may be private as a whole.
+        hint.filter(|hint| !hint.text.trim().is_empty())
     }
 
     /// Parses a task or a hint. If the text is only part of its file, `place` is the location at which its diagnostics
     /// are reported.
     fn markdown(&mut self, text: &str, file: &str, place: Option<&Place>) -> Option<Document> {
+        let locate = |problem: Diagnostic| Diagnostic {
+            file: file.to_owned(),
+            place: place.cloned().or(problem.place),
+            ..problem
+        };
+        let rewritten = (self.rewrite)(text);
+        let text = &rewritten.text().unwrap_or(text).to_owned();
+        self.problems.extend(rewritten.problems.into_iter().map(locate));
+        self.questions.extend(
+            rewritten.questions.into_iter().map(|it| BlockQuestion { problem: locate(it.problem), ..it }),
+        );
+
         let parse = || markdown::parse(&SourcePath::new("task.md"), text, self.options);
         let document = guard::guarded(file, parse).map_err(|crash| self.problems.push(*crash)).ok()?;
         let misplaced = page_only_content(&document).map(|(what, span)| {
             let error = Diagnostic::error(EXERCISE, file, format!("a task or hint cannot have {what}"));
             error.at(text, span).hint("move it to the page that embeds the exercise")
         });
-        self.problems.extend(document.problems.iter().cloned().chain(misplaced).map(|problem| Diagnostic {
-            file: file.to_owned(),
-            place: place.cloned().or(problem.place),
-            ..problem
-        }));
+        self.problems.extend(document.problems.iter().cloned().chain(misplaced).map(locate));
         Some(document)
     }
 }

@@ -148,6 +148,13 @@ pub(super) fn original_key(path: &SourcePath, language: &str) -> String {
     key(&without_tag(SourcePath::new(inside), language))
 }
 
+/// Returns the language that a path such as `a.fr.md` or `fr/a.md` names.
+pub(super) fn language_in_path(path: &SourcePath) -> Option<&str> {
+    let suffix = path.stem().rsplit_once('.').map(|(_, tag)| tag);
+    let folder = plain(path).split_once('/').map(|(folder, _)| folder);
+    suffix.into_iter().chain(folder).find(|tag| language::is_tag(tag))
+}
+
 /// Returns a key that identifies a page regardless of its file name. All index files in a folder have the same key, as
 /// do `a.md` and `a/index.md`.
 fn key(path: &SourcePath) -> String {

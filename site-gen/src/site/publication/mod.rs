@@ -2,12 +2,13 @@
 //!
 //! Each source file gets one [`Verdict`]. A file without a verdict is not published. Read this file first, and then:
 //!
-//! 1. `unpublished` applies the verdicts and withholds drafts.
-//! 2. `non_pages`, `snippets` and `private_files` withhold Markdown that isn't for readers, and the files that only
-//!    unpublished text uses.
+//! 1. `unpublished` applies the verdicts and withholds drafts, and `schedule` applies dates.
+//! 2. `non_pages`, `snippets`, `passages` and `private_files` withhold Markdown that isn't for readers, and the
+//!    files that only unpublished text uses.
 //! 3. `static_files`, `public_folder` and `host_files` add files to the root of the site.
 //! 4. `active_content` detects the files that could run scripts, and `lfs` those whose content is missing.
-//! 5. `withhold`, `undecided` and `other_config` report the patterns, code and configurations that have no effect.
+//! 5. `undecided` asks the owner about everything ambiguous. `withhold` and `other_config` report the patterns and
+//!    configurations that have no effect.
 //! 6. `inventory` lists the resulting status of each file, and `notes` reports the results that authors may not expect.
 
 pub(crate) mod active_content;
@@ -17,8 +18,10 @@ pub(crate) mod lfs;
 pub(super) mod non_pages;
 mod notes;
 pub(crate) mod other_config;
+pub(crate) mod passages;
 pub(super) mod private_files;
 mod public_folder;
+pub(crate) mod schedule;
 pub(super) mod snippets;
 pub(crate) mod static_files;
 pub(crate) mod undecided;
@@ -29,6 +32,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use self::other_config::OtherConfig;
+use self::passages::Passages;
+use self::schedule::Solutions;
 use self::undecided::Undecided;
 use self::withhold::UnmatchedPattern;
 use super::Includers;
@@ -103,6 +108,11 @@ impl Verdict {
         Self::Ignored(reason.into())
     }
 
+    /// Whether the file is withheld only until a date.
+    pub(crate) fn is_scheduled(&self) -> bool {
+        matches!(self, Self::Withheld(reason) if reason.starts_with(SCHEDULED))
+    }
+
     /// Returns the reason that the file is never published, or `None` if it may be published.
     pub(crate) fn refusal(&self) -> Option<&str> {
         match self {
@@ -116,6 +126,9 @@ impl Verdict {
 
 /// The reason for withholding a draft.
 pub(crate) const DRAFT: &str = "it is a draft";
+
+/// The reason for withholding a page until the date that follows.
+pub(crate) const SCHEDULED: &str = "it is scheduled for";
 
 /// The publication decisions for all files in the content folder.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -135,6 +148,10 @@ pub(crate) struct Selection {
     pub(crate) unmatched_patterns: Vec<UnmatchedPattern>,
     pub(crate) undecided: Vec<Undecided>,
     pub(crate) includers: Includers,
+    pub(crate) passages: Passages,
+    pub(crate) solutions: Solutions,
+    /// The files that the project's generators exclude, whatever the date.
+    pub(crate) excluded: BTreeSet<SourcePath>,
     /// The URLs of the files that are left out because they could run scripts, or are Git LFS pointers.
     pub(crate) refused: BTreeSet<String>,
     /// The included Markdown files that are in the content folder, but are not meant to be pages.

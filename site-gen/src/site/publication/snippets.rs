@@ -1,9 +1,10 @@
-//! Tracks which pages include each file, and withholds the snippets that only unpublished pages include.
+//! Tracks which pages include each file, and withholds the Markdown files that only unpublished text includes or lists.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use super::non_pages::Roles;
+use super::non_pages::{Roles, take_unlinked};
+use super::private_files::destinations;
 use super::{Selection, Verdict};
 use crate::Diagnostic;
 use crate::base::files::path::{SourcePath, linked_path};
@@ -48,19 +49,20 @@ impl Selection {
         found
     }
 
-    /// Whether a file is a snippet that only unpublished pages include.
+    /// Whether a file is withheld because only unpublished text includes or lists it.
     pub(crate) fn withholds_snippet(&self, file: &SourcePath) -> bool {
         self.snippets.contains(file) && !self.allows(file)
     }
 
-    /// Finds the snippets among `documents`, and withholds those that only unpublished pages include. Returns a note
-    /// for each, and an error for each other file that only they include, unless it is evidently public.
+    /// Finds the snippets among `documents`, and withholds the files that only unpublished text includes, unless they are
+    /// evidently public. Returns a note for each.
     pub(crate) fn withhold_snippets(
         &mut self,
         documents: &[Arc<Document>],
         config: &Config,
     ) -> Vec<Diagnostic> {
-        if self.includers.is_empty() {
+        let hidden_includes = self.passages.hidden_includes.clone();
+        if self.includers.is_empty() && hidden_includes.is_empty() {
             return Vec::new();
         }
 
@@ -69,10 +71,10 @@ impl Selection {
         let drafts = BTreeSet::from_iter(drafts.into_iter().map(|draft| &draft.path));
         let roles = Roles::of(published.iter().copied().cloned().collect(), config);
 
-        let included =
-            Vec::from_iter(published.into_iter().filter(|document| {
-                self.includers.contains_key(&document.path) && self.allows(&document.path)
-            }));
+        let included = Vec::from_iter(published.into_iter().filter(|document| {
+            let path = &document.path;
+            (self.includers.contains_key(path) || hidden_includes.contains_key(path)) && self.allows(path)
+        }));
         self.snippets = included
             .iter()
             .filter(|document| roles.is_snippet(document))
@@ -80,26 +82,67 @@ impl Selection {
             .collect();
 
         let mut notes = Vec::new();
-        for document @ Document { path, text, .. } in included.into_iter().map(Arc::as_ref) {
-            let pages = self.including_pages(path);
+        for document in included {
+            let pages = self.including_pages(&document.path);
             let is_private = pages.iter().all(|page| drafts.contains(page) || !self.allows(page));
-            let Some(example) = pages.first().filter(|_| is_private) else { continue };
-
-            let reason = format!("only unpublished pages such as `{}` include it", example.as_str());
-            if self.snippets.contains(path) {
-                let message = format!("this file is withheld because {reason}");
-                self.verdicts.insert(path.clone(), Verdict::Withheld(reason));
-                self.withheld_texts.insert(path.clone(), Arc::clone(text));
-                let note =
-                    Diagnostic::warning("ignored-setting", path.as_str(), message).one_of("such snippets");
-                notes.push(note.hint("to publish it, link to it from a published page").note());
-            } else if !roles.is_evidently_public(document) {
-                let message = format!("this file would become a page, although {reason}");
-                let hint = "to keep it private, add `draft: true` to its front matter; to publish it, add `draft: false`";
-                notes
-                    .push(Diagnostic::error("access-rule", path.as_str(), message).at(text, 0..0).hint(hint));
+            // A public page may include another part of the same file.
+            let reason = match (hidden_includes.get(&document.path), pages.first()) {
+                (Some(page), _) => format!("private text in `{page}` includes it"),
+                (None, Some(page)) if is_private => {
+                    format!("only unpublished pages such as `{page}` include it")
+                }
+                (None, _) => continue,
+            };
+            if self.snippets.contains(&document.path) || !roles.is_evidently_public(document) {
+                notes.push(self.withhold_page(document, reason));
             }
         }
         notes
+    }
+
+    /// Withholds the pages whose entries in a `SUMMARY.md` are commented out, unless public text links to them. Returns a
+    /// note for each.
+    pub(crate) fn withhold_commented_entries(
+        &mut self,
+        documents: &[Arc<Document>],
+        config: &Config,
+    ) -> Vec<Diagnostic> {
+        let mut commented = BTreeSet::new();
+        for summary in documents.iter().filter(|document| document.path.name() == "SUMMARY.md") {
+            let comments = summary.comments.iter().filter_map(|range| summary.text.get(range.clone()));
+            commented
+                .extend(comments.flat_map(destinations).map(|path| linked_path(summary.path.folder(), path)));
+        }
+        if commented.is_empty() || config.unlisted_chapters {
+            return Vec::new();
+        }
+
+        let mut published =
+            Vec::from_iter(documents.iter().filter(|document| !is_draft(document, config)).cloned());
+        let roles = Roles::of(published.clone(), config);
+        let is_home = |path: &SourcePath| path.is_index() && path.folder().is_empty();
+        let needs_link = |path: &SourcePath| {
+            commented.contains(path.as_str()) && !is_home(path) && !roles.is_in_menu(path)
+        };
+
+        let mut notes = Vec::new();
+        for page in take_unlinked(&mut published, needs_link, |_| true) {
+            if self.allows(&page.path) {
+                notes
+                    .push(self.withhold_page(&page, "its entry in `SUMMARY.md` is commented out".to_owned()));
+            }
+        }
+        notes
+    }
+
+    /// Withholds a parsed page for a `reason`, and returns a note that says so.
+    fn withhold_page(&mut self, Document { path, text, .. }: &Document, reason: String) -> Diagnostic {
+        let message = format!("this file is withheld because {reason}");
+        self.snippets.insert(path.clone());
+        self.verdicts.insert(path.clone(), Verdict::Withheld(reason));
+        self.withheld_texts.insert(path.clone(), Arc::clone(text));
+
+        let note = Diagnostic::warning("ignored-setting", path.as_str(), message).one_of("such files").note();
+        note.hint("to publish it, link to it from a published page")
     }
 }

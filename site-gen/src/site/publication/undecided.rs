@@ -1,22 +1,35 @@
-//! Stops the build for the code and settings that probably hide something, but that `site-gen` doesn't run. The owner
-//! settles each with a list in `[withhold]`.
+//! Stops the build, with one error, for everything that may be private although nothing declares it so. The error has
+//! the lines of `site.toml` that settle it.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
 
 use super::withhold::patterns_for;
 use crate::Diagnostic;
-use crate::base::files::path::SourcePath;
+use crate::base::files::path::{SourcePath, displayed};
+use crate::markdown::{BlockQuestion, Doubt, ProjectKind, SOLUTION};
 use crate::site::Site;
+use crate::site::config::Config;
+use crate::site::source::{Theme, is_built_in};
 
-/// A hook, plugin or exclusion that the owner has not settled.
+/// The advice for code and settings that `site-gen` doesn't run.
+pub(crate) const LIST_FILES: &str = "list there every file that must stay private, and put any private passage between `::: private` and `:::`";
+
+/// The advice for the pages that the list `withhold.private` settles one by one.
+pub(super) const LIST_PAGES: &str =
+    "to publish such a page instead, give it `draft: false`, or put a `!` before its pattern";
+
+/// A question about files, which a list in `[withhold]` settles.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Undecided {
-    /// The name of the list in `[withhold]` that settles it.
+    /// The name of the list.
     pub(crate) name: String,
-    /// An error at its line. The message says why it may hide something.
+    /// An error at its line. The message says why something may be private.
     pub(crate) problem: Diagnostic,
-    /// The files that it hides, if they are known. It then matters only if one of them is a published page.
+    /// The files in question, if they are known. It then matters only if one of them is a published page.
     pub(crate) files: Option<BTreeSet<SourcePath>>,
+    /// What else the owner can do.
+    pub(crate) advice: &'static str,
 }
 
 /// Returns the line of `site.toml` that sets the list `name` of `[withhold]`.
@@ -26,39 +39,183 @@ pub(crate) fn setting(name: &str, patterns: Vec<String>) -> String {
     format!("withhold.{key} = {}", toml::Value::from(patterns))
 }
 
-impl Site {
-    /// Returns one error for everything that the owner has yet to settle.
-    pub(crate) fn undecided(&self) -> Option<Diagnostic> {
-        let selection = &self.publication.selection;
-        let mut open = Vec::new();
-        for item in &selection.undecided {
-            match &item.files {
-                None => open.push((item, Vec::new())),
-                Some(files) if files.iter().any(|file| self.page_of(file).is_some()) => {
-                    open.push((item, patterns_for(&files.iter().collect(), selection.verdicts.keys())));
-                }
-                Some(_) => {}
-            }
-        }
+/// The parts of the error.
+#[derive(Default)]
+struct Report {
+    problems: Vec<Diagnostic>,
+    lines: Vec<String>,
+    advice: Vec<&'static str>,
+}
 
-        let ((first, _), others) = open.split_first()?;
-        let mut message = first.problem.message.clone();
-        for (Undecided { problem, .. }, _) in others {
+impl Report {
+    fn advise(&mut self, advice: &'static str) {
+        if !self.advice.contains(&advice) {
+            self.advice.push(advice);
+        }
+    }
+
+    fn into_error(self) -> Option<Diagnostic> {
+        let (first, others) = self.problems.split_first()?;
+        let mut message = first.message.clone();
+        for problem in others {
             let line = problem.place.as_ref().map_or(1, |place| place.line);
             message += &format!("; also, at {}:{line}, {}", problem.file, problem.message);
         }
 
-        // Two configurations may have a setting of the same name, but TOML allows a key only once.
-        let names = BTreeSet::from_iter(open.iter().map(|(item, _)| item.name.as_str()));
-        let lines = names.into_iter().map(|name| {
-            let lists = open.iter().filter(|(item, _)| item.name == name);
-            format!("`{}`", setting(name, lists.flat_map(|(_, patterns)| patterns.clone()).collect()))
-        });
-        let hint = format!(
-            "add {} at the top of `site.toml`, and list there every file that must stay private; put any private \
-             passage in an HTML comment",
-            Vec::from_iter(lines).join(" and ")
-        );
-        Some(Diagnostic { message, ..first.problem.clone().hint(hint) })
+        let lines = Vec::from_iter(self.lines.iter().map(|line| format!("`{line}`")));
+        let hint =
+            format!("add {} at the top of `site.toml`; {}", lines.join(" and "), self.advice.join("; "));
+        Some(Diagnostic { message, ..first.clone().hint(hint) })
     }
+}
+
+impl Site {
+    /// Returns one error for everything that the owner has yet to settle. `content` is the content folder.
+    pub(crate) fn undecided(&self, config: &Config, theme: &Theme, content: &Path) -> Option<Diagnostic> {
+        let on_disk = |problem: Diagnostic| Diagnostic {
+            file: displayed(config.project.layout.on_disk(content, &problem.file)),
+            ..problem
+        };
+
+        let pages =
+            [self.doubtful_flags(config), self.undecided_companions(config), self.privately_linked(config)];
+        let pages =
+            pages.into_iter().flatten().map(|item| Undecided { problem: on_disk(item.problem), ..item });
+        let mut report = Report::default();
+        self.report_files(
+            self.publication.selection.undecided.iter().cloned().chain(pages),
+            config,
+            &mut report,
+        );
+
+        let passages = &self.publication.selection.passages;
+        let in_pages = self
+            .block_questions()
+            .map(|it| BlockQuestion { problem: on_disk(it.problem.clone()), ..it.clone() });
+        report_blocks(
+            in_pages.chain(passages.exercise_questions.iter().cloned()),
+            config,
+            theme,
+            &mut report,
+        );
+        report.into_error()
+    }
+
+    /// Returns the lines of `site.toml` that declare what the build does by inference: the files that another generator
+    /// excludes, and the blocks that are shown only because the project is not native.
+    pub(crate) fn inferred_declarations(&self) -> Vec<String> {
+        let selection = &self.publication.selection;
+        let mut lines = Vec::new();
+        if !selection.excluded.is_empty() {
+            let patterns = patterns_for(&selection.excluded.iter().collect(), selection.verdicts.keys());
+            lines.push(setting("excluded", patterns));
+        }
+
+        let names_with = |is_tolerated: bool| {
+            let questions =
+                self.block_questions().filter(|it| (it.doubt == Doubt::Tolerated) == is_tolerated);
+            BTreeSet::from_iter(questions.map(|question| question.name.clone()))
+        };
+        let mut shown = &names_with(true) - &names_with(false);
+        if shown.remove(SOLUTION) {
+            lines.push("solutions = true".to_owned());
+        }
+        if !shown.is_empty() {
+            lines.push(block_list("show", shown));
+        }
+        lines
+    }
+
+    /// Returns the questions about the blocks in published pages.
+    fn block_questions(&self) -> impl Iterator<Item = &BlockQuestion> {
+        let is_published = |page: &SourcePath| {
+            self.page_of(page).is_some()
+                || self.not_found.as_ref().is_some_and(|it| it.file() == page.as_str())
+        };
+        let pages = self.publication.selection.passages.questions.iter();
+        pages.filter(move |(page, _)| is_published(page)).flat_map(|(_, questions)| questions)
+    }
+
+    fn report_files(&self, items: impl Iterator<Item = Undecided>, config: &Config, report: &mut Report) {
+        // Several items may have one name, but TOML allows a key only once.
+        let mut lists: BTreeMap<String, BTreeSet<SourcePath>> = BTreeMap::new();
+        for Undecided { name, problem, files, advice } in items {
+            if files.as_ref().is_none_or(|files| files.iter().any(|file| self.page_of(file).is_some())) {
+                lists.entry(name).or_default().extend(files.into_iter().flatten());
+                report.problems.push(problem);
+                report.advise(advice);
+            }
+        }
+
+        let selection = &self.publication.selection;
+        for (name, files) in lists {
+            let published = selection.verdicts.keys().filter(|path| selection.allows(path));
+            report.lines.push(setting(&name, patterns_for(&files.iter().collect(), published)));
+            if config.withhold.contains_key(&name) {
+                report.advise("if that list exists, add to it");
+            }
+        }
+    }
+}
+
+fn report_blocks(
+    questions: impl Iterator<Item = BlockQuestion>,
+    config: &Config,
+    theme: &Theme,
+    report: &mut Report,
+) {
+    let mut undecided = BTreeSet::new();
+    let mut tolerated = BTreeSet::new();
+    for BlockQuestion { name, doubt, problem } in questions {
+        match doubt {
+            Doubt::Tolerated => drop(tolerated.insert(name)),
+            Doubt::Suspicious if displays(theme, &name) => {}
+            Doubt::Suspicious | Doubt::Undecided => {
+                report.problems.extend(undecided.insert(name).then_some(problem))
+            }
+        }
+    }
+
+    // The new `site.toml` will make a plain project native, and must not lead to a second stop.
+    let shown = &tolerated - &undecided;
+    if undecided.remove(SOLUTION) {
+        report.lines.push("solutions = false".to_owned());
+        report.advise("to publish the solutions, set `solutions` to `true` or to a date");
+    }
+    if !undecided.is_empty() {
+        report.lines.push(block_list("private", undecided));
+        report.advise("move each name that readers may see to `blocks.show`");
+        if config.blocks.has_lists() {
+            report.advise("if `blocks` exists, add to its lists");
+        }
+    }
+    if config.blocks.project == ProjectKind::Plain && !shown.is_empty() {
+        report.lines.push(block_list("show", shown));
+    }
+}
+
+fn block_list(name: &str, names: BTreeSet<String>) -> String {
+    format!("blocks.{name} = {}", toml::Value::from(Vec::from_iter(names)))
+}
+
+/// Whether the site's own templates or style sheets use a class, and none of its rules hides it.
+fn displays(theme: &Theme, class: &str) -> bool {
+    let ends_name = |rest: &&str| !rest.starts_with(|c: char| c.is_alphanumeric() || matches!(c, '-' | '_'));
+    let own =
+        theme.statics.iter().filter(|(name, bytes)| name.ends_with(".css") && !is_built_in(name, bytes));
+    let selector = format!(".{class}");
+
+    let mut has_rule = false;
+    for css in own.filter_map(|(_, bytes)| std::str::from_utf8(bytes).ok()) {
+        for rest in css.split(&selector).skip(1).filter(ends_name) {
+            let rule = rest.split('}').next().unwrap_or_default().replace(char::is_whitespace, "");
+            if rule.contains("display:none") || rule.contains("visibility:hidden") {
+                return false;
+            }
+            has_rule = true;
+        }
+    }
+
+    let mut templates = theme.templates.iter().filter(|(name, _)| theme.has_own_template(name));
+    has_rule || templates.any(|(_, text)| text.split(&selector).skip(1).any(|rest| ends_name(&rest)))
 }

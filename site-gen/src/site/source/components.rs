@@ -14,12 +14,14 @@ use crate::base::diagnostic::{Lines, Place};
 use crate::base::execution::parallel;
 use crate::base::files::path::SourcePath;
 use crate::markdown::{
-    COMPONENT_FOLDERS, ComponentTemplates, Document, Markers, PageValues, Passes, Source, Traced,
-    front_matter_values, written_headings,
+    BlockRules, COMPONENT_FOLDERS, ComponentTemplates, Dialect, Document, Markers, PageValues, Passes,
+    Rewritten, Source, Traced, front_matter_values, written_headings,
 };
 use crate::site::config::Config;
 use crate::site::languages;
 use crate::site::pages::cascade::Cascades;
+use crate::site::publication::passages::Passages;
+use crate::site::publication::schedule::Solutions;
 
 /// Whether a file in `templates/` may define a component.
 pub(super) fn may_be_component(name: &str) -> bool {
@@ -37,6 +39,7 @@ pub(crate) struct SiteComponents {
     concealed: BTreeMap<SourcePath, Arc<str>>,
     /// The values of each page that a template may read.
     values: BTreeMap<SourcePath, PageValues>,
+    pub(crate) solutions: Solutions,
 }
 
 struct ExpandedPage {
@@ -91,11 +94,20 @@ impl SiteComponents {
             shortcode_bodies: &config.project.includes.shortcode_bodies,
             concealment: config.project.includes.concealment.as_ref(),
             markers: Markers {
+                blocks: BlockRules { names: &config.blocks, solutions: self.solutions.of(page) },
                 comments: config.project.includes.comments,
                 trust_raw_html: config.trust_raw_html,
             },
             components: self.templates.as_ref().zip(self.values.get(page)),
         }
+    }
+
+    /// Runs the passes on Markdown that belongs to no page, such as an exercise's task. It is never another generator's.
+    pub(crate) fn rewrite_fragment(&self, text: &str, config: &Config) -> Rewritten {
+        let (path, values) = (SourcePath::new(""), PageValues::default());
+        let components = self.templates.as_ref().map(|templates| (templates, &values));
+        let passes = Passes { concealment: None, components, ..self.passes(&path, config) };
+        passes.run_on_load(Source::page(&path, text, Dialect::default()))
     }
 
     /// Whether the passes would change a page's text.
@@ -113,6 +125,7 @@ impl SiteComponents {
         config: &Config,
         cascades: &Cascades<'_>,
         sources: Option<&SourceCache>,
+        passages: &mut Passages,
     ) -> Vec<Diagnostic> {
         let uses_page = self.templates.as_ref().is_some_and(|templates| templates.mentions("page"));
         if let Some(templates) = &self.templates {
@@ -132,12 +145,13 @@ impl SiteComponents {
                 || self.passes(path, config).run_on_load(Source::page(path, text, config.project.dialect));
             let Some(sources) = sources else { return run() };
             // Even a page without calls depends on its values, with which a tag that resembles a call is tried.
-            let values = format!("{:?}", self.values.get(path));
+            let values = format!("{:?}", (self.values.get(path), self.solutions.of(path)));
             sources.rewrite(text, Parts::default().add(*site_key).add(path.as_str()).add(values).key(), run)
         });
 
         let mut problems = Vec::new();
         for ((path, text), result) in pages.iter_mut().zip(results) {
+            passages.add(path, &result.private_text, result.questions);
             if let Some(visible) = result.visible {
                 self.concealed.insert(path.clone(), std::mem::replace(text, visible.into()));
             }

@@ -9,9 +9,10 @@ use crate::base::files::images;
 use crate::base::files::path::SourcePath;
 use crate::markdown::flags::{self, PRIVATE_INCLUDE, Privacy};
 use crate::markdown::{
-    IncludeFailure, IncludedFile, PageInputs, Passes, REQUIRED_INCLUDE, Source, active_directives,
-    commented_includes, includes, shortcode_includes,
+    BlockQuestion, IncludeFailure, IncludedFile, PageInputs, Passes, REQUIRED_INCLUDE, Source,
+    active_directives, commented_includes, includes, shortcode_includes,
 };
+use crate::site::config::Config;
 use crate::site::config::project::{ShortcodeFile, mounted};
 
 /// The maximum total size of a page's included files, in bytes. A separate limit is needed because one file can be
@@ -29,21 +30,35 @@ const OVER_LIMIT: IncludeFailure = IncludeFailure {
     hint: "include less content, or split the page",
 };
 
+/// What a page's includes have revealed.
+#[derive(Default)]
+pub(super) struct Includes {
+    /// The path of each file, and whether it is included outside a comment.
+    pub(super) files: Vec<(SourcePath, bool)>,
+    /// The files that hidden text includes.
+    pub(super) hidden: BTreeSet<SourcePath>,
+    /// The included files that have private blocks or unreleased solutions, each with their text.
+    pub(super) private_texts: Vec<(SourcePath, String)>,
+    pub(super) questions: Vec<BlockQuestion>,
+}
+
 impl Sandbox<'_> {
-    /// Adds a page's includes to `inputs`, recursively. Returns the path of each file, and whether it is included
-    /// outside a comment. A private file can be included only if the build `shows_drafts`.
+    /// Adds a page's includes to `inputs`, recursively. `original` is the page as it was written, if a pass has changed it.
+    /// A private file can be included only if the build shows drafts.
     pub(super) fn read_includes(
         &self,
         page: &SourcePath,
         text: &str,
+        original: Option<&str>,
         passes: Passes<'_>,
-        shows_drafts: bool,
+        config: &Config,
         inputs: &mut PageInputs,
-    ) -> Vec<(SourcePath, bool)> {
+    ) -> Includes {
         let has_directives = self.project.dialect.syntax().preprocessor_directives;
         let home = self.project.layout.on_disk(&self.content, page.as_str()).with_file_name("");
         let mut waiting = VecDeque::from([(String::new(), home.clone(), Cow::Borrowed(text), true)]);
-        let mut paths = Vec::new();
+        let hidden = original.map_or_default(|original| self.hidden_includes(original, text, &home, &home));
+        let mut found = Includes { hidden, ..Includes::default() };
         let mut bytes = 0;
         let mut nested = 0;
 
@@ -72,7 +87,9 @@ impl Sandbox<'_> {
 
                 let path = self.path_of(&file);
                 let flag = flags::of_file(&path, text.as_bytes());
-                if !shows_drafts && flag.is_some_and(|flag| flag.privacy == Privacy::Private) {
+                if !config.drafts
+                    && flag.is_some_and(|flag| flag.privacy == Privacy::Private && config.honors(&flag))
+                {
                     inputs.failures.insert(name, PRIVATE_INCLUDE);
                     continue;
                 }
@@ -80,21 +97,74 @@ impl Sandbox<'_> {
                 let is_template = templates.contains(written);
                 let source = Source::page(&path, &text, self.project.dialect);
                 let rewritten = passes.run_on_load(Source { included_by: Some(page), is_template, ..source });
+                if let Some(visible) = rewritten.text() {
+                    found.hidden.extend(self.hidden_includes(
+                        &text,
+                        visible,
+                        &file.with_file_name(""),
+                        &home,
+                    ));
+                }
                 let text = rewritten.text().map_or(text, str::to_owned);
                 self.report(rewritten.problems);
                 bytes += text.len();
 
                 let is_visible = is_visible && !commented.contains(key);
+                if is_visible {
+                    found.questions.extend(rewritten.questions);
+                }
+                if !rewritten.private_text.is_empty() {
+                    found.private_texts.push((path.clone(), rewritten.private_text));
+                }
                 if path.is_markdown() && scope.matches('\n').count() < NESTING_MAX {
                     let beside = file.with_file_name("");
                     waiting.push_back((format!("{name}\n"), beside, text.clone().into(), is_visible));
                 }
                 let folder = path.is_markdown().then(|| path.folder().to_owned());
                 inputs.files.insert(name, IncludedFile { text, folder });
-                paths.push((path, is_visible));
+                found.files.push((path, is_visible));
             }
         }
-        paths
+        found
+    }
+
+    /// Returns the files that a text includes more often as it was written than after its hidden parts were removed, and
+    /// the files that those include in turn.
+    fn hidden_includes(
+        &self,
+        written: &str,
+        visible: &str,
+        beside: &Path,
+        home: &Path,
+    ) -> BTreeSet<SourcePath> {
+        let files =
+            |text: &str, beside: &Path| {
+                let names = self.requests(text).into_iter().map(|(_, name)| name).take(NESTED_MAX);
+                Vec::from_iter(names.filter_map(|name| {
+                    self.places(name, beside, home).iter().find_map(|place| self.open(place))
+                }))
+            };
+
+        let mut waiting = files(written, beside);
+        if !waiting.is_empty() {
+            for shown in files(visible, beside) {
+                if let Some(position) = waiting.iter().position(|file| *file == shown) {
+                    waiting.swap_remove(position);
+                }
+            }
+        }
+
+        let mut hidden = BTreeSet::new();
+        while let Some(file) = waiting.pop() {
+            let path = self.path_of(&file);
+            if hidden.insert(path.clone())
+                && path.is_markdown()
+                && let Some((_, text)) = self.text(&file)
+            {
+                waiting.extend(files(&text, &file.with_file_name("")));
+            }
+        }
+        hidden
     }
 
     /// Lists the includes in a text, each as the key that the parser looks up and the name of the file.

@@ -225,7 +225,7 @@ mod tests {
         let config = crate::site::config::Config::default();
         let sandbox = Sandbox::new(folder.path(), folder.path(), &config.project).unwrap();
         let (inputs, _) =
-            tree.load_pages(&sandbox, &config, &mut SiteComponents::default(), None, &mut BTreeMap::new());
+            tree.load_pages(&sandbox, &config, &mut SiteComponents::default(), None, &mut Default::default());
         let bytes: usize = inputs[&SourcePath::new("a.md")].texts().map(str::len).sum();
         assert!((1_000_000..10_000_000).contains(&bytes), "{bytes}");
     }

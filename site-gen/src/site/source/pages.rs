@@ -17,7 +17,8 @@ use crate::markdown::{
 use crate::site::config::Config;
 use crate::site::config::project::Project;
 use crate::site::pages::cascade::{Cascades, is_section};
-use crate::site::{Includers, published_at};
+use crate::site::publication::Selection;
+use crate::site::published_at;
 
 /// The maximum length of a variable's value, in bytes. The limit is low because a page may use the value thousands of
 /// times.
@@ -28,19 +29,21 @@ const NAMES_MAX: usize = 1_000;
 
 impl SourceTree {
     /// Rewrites the pages, reads the files that they include or show, and returns the inputs of each page and the
-    /// definitions that they were chosen from. Records in `includers` which pages include each file.
+    /// definitions that they were chosen from. Records in `selection` which pages include each file, and their passages.
     pub(crate) fn load_pages(
         &mut self,
         sandbox: &Sandbox<'_>,
         config: &Config,
         components: &mut SiteComponents,
         sources: Option<&SourceCache>,
-        includers: &mut Includers,
+        selection: &mut Selection,
     ) -> (BTreeMap<SourcePath, PageInputs>, Definitions) {
         let project = &config.project;
         let declared = self.declared_cascades(config, components);
         let cascades = Cascades::new(declared.iter().map(|(path, cascade)| (path, cascade)), config);
-        let notes = components.rewrite_pages(&mut self.pages, config, &cascades, sources);
+        let notes =
+            components.rewrite_pages(&mut self.pages, config, &cascades, sources, &mut selection.passages);
+        let originals = components.with_hidden_text();
 
         let settings = Arc::new(site_settings(config));
         let macros = project.includes.tex_macros.as_ref().and_then(|file| sandbox.text(file));
@@ -58,8 +61,9 @@ impl SourceTree {
             let included = sandbox.read_includes(
                 path,
                 searched,
+                originals.get(path).map(|text| &**text),
                 components.passes(path, config),
-                config.drafts,
+                config,
                 &mut inputs,
             );
             let mut assets = sandbox.page_assets(path, searched, &inputs, &self.files);
@@ -88,7 +92,21 @@ impl SourceTree {
 
         let mut page_inputs = BTreeMap::new();
         for (path, inputs, included, assets) in loaded {
-            for (file, is_visible) in included.into_iter().filter(|(file, _)| *file != path) {
+            let Selection { passages, solutions, includers, .. } = selection;
+            let mut hidden = included.hidden;
+            passages.add(&path, "", included.questions);
+            for (file, text) in included.private_texts {
+                passages.add(&path, &text, Vec::new());
+                // As a page of its own, the file would show the solutions that this page withholds.
+                if solutions.of(&path) == Some(false) && solutions.of(&file) != Some(false) {
+                    hidden.insert(file);
+                }
+            }
+            passages
+                .hidden_includes
+                .extend(hidden.into_iter().filter(|file| *file != path).map(|file| (file, path.clone())));
+
+            for (file, is_visible) in included.files.into_iter().filter(|(file, _)| *file != path) {
                 self.brought.extend(file.is_markdown().then(|| file.clone()));
                 if is_visible {
                     includers.entry(file).or_default().insert(path.clone());
@@ -158,6 +176,7 @@ fn site_settings(config: &Config) -> SiteSettings {
         hidden_line_prefixes: rules.hidden_lines.clone(),
         include_defaults: rules.tag_defaults.clone(),
         wiki_links: config.wiki_links,
+        blocks: config.blocks.clone(),
     }
 }
 

@@ -123,7 +123,7 @@ impl SourceCache {
         }
 
         let rewritten = run_passes();
-        if rewritten.text().is_none() && rewritten.problems.is_empty() {
+        if rewritten.text().is_none() && rewritten.problems.is_empty() && rewritten.questions.is_empty() {
             self.plain_texts.insert(key, Arc::clone(text));
         }
         rewritten

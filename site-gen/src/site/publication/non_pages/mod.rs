@@ -48,7 +48,7 @@ pub(crate) fn remove_non_documentation(documents: &mut Vec<Arc<Document>>) -> Ve
 }
 
 /// Removes and returns the pages that need a link, but have none from a remaining page that `can_link` accepts.
-fn take_unlinked(
+pub(super) fn take_unlinked(
     documents: &mut Vec<Arc<Document>>,
     needs_link: impl Fn(&SourcePath) -> bool,
     can_link: impl Fn(&Document) -> bool,
@@ -130,6 +130,11 @@ impl Roles {
             || path.name() == "SUMMARY.md"
             || path.is_index() && (!self.is_book || path.folder().is_empty())
             || !self.is_book && (front_matter.title.is_some() || self.named.contains(&name_in(path.name())))
+    }
+
+    /// Whether the header, the footer or the announcement may link to a page.
+    pub(in crate::site) fn is_in_menu(&self, path: &SourcePath) -> bool {
+        self.in_menus.contains(&name_in(path.name()))
     }
 
     /// Whether a navigation, a link, or a key other than the title shows that a file is meant for readers.

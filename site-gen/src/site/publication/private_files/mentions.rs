@@ -28,7 +28,7 @@ pub(in crate::site) struct FileIndex<'a> {
     /// The keys of `by_name` by their last words, each with the offset at which that word ends.
     by_last_word: HashMap<String, BTreeSet<(usize, String)>>,
     /// The site's base URL, without the scheme.
-    own_url: Option<&'a str>,
+    pub(super) own_url: Option<&'a str>,
     fallbacks: Fallbacks,
 }
 
@@ -95,6 +95,13 @@ impl<'a> FileIndex<'a> {
     /// Returns the rest of a URL that starts with the site's base URL.
     pub(super) fn own_path<'t>(&self, url: &'t str) -> Option<&'t str> {
         split_url(url)?.1.strip_prefix(self.own_url?)
+    }
+
+    /// Returns the files whose URLs on this site are in a text.
+    pub(super) fn at_own_urls(&self, text: &str) -> Files<'a> {
+        let paths = tokens(text)
+            .filter_map(|token| self.own_path(token)?.trim_end_matches(ends_url).split(['?', '#']).next());
+        paths.filter_map(|path| self.resolve("", &decoded(path.trim_end_matches(['.', ',', ';'])))).collect()
     }
 
     /// Scans a text whose relative paths start at `folder`.

@@ -23,10 +23,13 @@ use crate::base::web::url::{decoded, is_address};
 use crate::markdown::{Document, Link, Piece};
 use crate::site::config::Config;
 use crate::site::links::missing_targets::DEPTH_MAX;
+use crate::site::pages::cascade::folders_above;
 use crate::site::source::{SourceTree, Theme, is_built_in};
 use crate::site::{Page, Site, is_draft, linked_files, published_at};
 
 pub(super) const REASON: &str = "only unpublished text refers to it";
+
+const FOLDER_REASON: &str = "all pages in its folder are withheld, and no other page links to it";
 
 /// The extensions of the files that make a browser load the files that they name.
 const LOADING_FORMATS: [&str; 9] = ["cjs", "css", "htm", "html", "js", "json", "mjs", "svg", "webmanifest"];
@@ -168,7 +171,7 @@ fn loads_files(name: &str) -> bool {
 }
 
 /// Returns what may be the destinations of the links in a text.
-fn destinations(text: &str) -> impl Iterator<Item = &str> {
+pub(super) fn destinations(text: &str) -> impl Iterator<Item = &str> {
     let openers = ["](", "]: ", "=\"", "='", "[["];
     openers.into_iter().flat_map(|start| text.split(start).skip(1)).flat_map(|rest| {
         let written = rest.split([')', '>', '"', ']', '|', '#', '?', '\n']).next().unwrap_or_default();
@@ -292,12 +295,40 @@ fn labels(document: &Document) -> String {
 
 /// Returns the note for a file that is withheld for [`REASON`].
 pub(super) fn withheld_note(file: String) -> Diagnostic {
+    note_with_reason(file, REASON)
+}
+
+fn note_with_reason(file: String, reason: &str) -> Diagnostic {
     let note =
-        Diagnostic::warning("ignored-setting", file, format!("this file is withheld because {REASON}"));
+        Diagnostic::warning("ignored-setting", file, format!("this file is withheld because {reason}"));
     note.hint("to publish it, link to it from a published page").one_of("such files").note()
 }
 
 impl Selection {
+    /// Returns the copied files in the folders that have pages, all of which are withheld. The root is never one of them,
+    /// and neither is a static folder.
+    fn files_in_withheld_folders(&self) -> BTreeSet<String> {
+        let mut has_public_page: BTreeMap<&str, bool> = BTreeMap::new();
+        for (path, verdict) in self.verdicts.iter().filter(|(path, _)| path.is_markdown()) {
+            // A file that a naming convention ignores is no page.
+            for folder in folders_above(path.as_str()).filter(|_| !matches!(verdict, Verdict::Ignored(_))) {
+                *has_public_page.entry(folder).or_default() |= verdict.refusal().is_none();
+            }
+        }
+
+        let is_withheld = |folder: &str| !folder.is_empty() && has_public_page.get(folder) == Some(&false);
+        let is_static = |file: &str| file.starts_with(PUBLIC) || file.starts_with("static/");
+        let files = self
+            .verdicts
+            .iter()
+            .filter(|(_, verdict)| **verdict == Verdict::File)
+            .map(|(path, _)| path.as_str());
+        files
+            .filter(|file| !is_static(file) && folders_above(file).any(is_withheld))
+            .map(str::to_owned)
+            .collect()
+    }
+
     /// Records the texts of the withheld pages, before those pages are discarded.
     pub(crate) fn note_withheld_references(&mut self, tree: &SourceTree) {
         let withheld = tree.pages.iter().filter(|(path, _)| !self.allows(path));
@@ -315,18 +346,18 @@ impl Selection {
 }
 
 impl Site {
-    /// Removes each file that `hidden` or a withheld page refers to, unless a published page or file does too.
+    /// Removes each file that hidden `parts` or a withheld page refer to, unless a published page or file does too.
     /// That includes `static_files`, which the site doesn't have yet.
     pub(crate) fn withhold_private_files(
         &mut self,
-        hidden: &[HiddenText],
+        parts: &[HiddenText],
         static_files: &mut [StaticFile],
         config: &Config,
         theme: &Theme,
     ) -> Vec<Diagnostic> {
         let withheld = Vec::from_iter(unparsed(self.publication.selection.withheld_texts.clone()));
-        let hidden = Vec::from_iter(hidden.iter().chain(&withheld));
-        if hidden.is_empty() {
+        let hidden = Vec::from_iter(parts.iter().chain(&withheld));
+        if hidden.is_empty() && self.publication.selection.passages.hidden_includes.is_empty() {
             return Vec::new();
         }
 
@@ -344,13 +375,21 @@ impl Site {
             file.bytes = if private.remove(&file.url) { Err(REASON.to_owned()) } else { Ok(bytes) };
         }
 
+        let in_withheld_folders = self.publication.selection.files_in_withheld_folders();
+        let referenced = if in_withheld_folders.is_empty() {
+            BTreeSet::new()
+        } else {
+            self.unlinked_attachments(parts, config)
+        };
         let mut notes = Vec::new();
         for url in private {
             self.files.remove(&url);
             let path =
                 if self.publication.public_files.contains(&url) { format!("{PUBLIC}{url}") } else { url };
-            self.publication.selection.verdicts.insert(SourcePath::new(&path), Verdict::withheld(REASON));
-            notes.push(withheld_note(path));
+            let is_unreferenced = in_withheld_folders.contains(&path) && !referenced.contains(&path);
+            let reason = if is_unreferenced { FOLDER_REASON } else { REASON };
+            self.publication.selection.verdicts.insert(SourcePath::new(&path), Verdict::withheld(reason));
+            notes.push(note_with_reason(path, reason));
         }
         notes
     }
@@ -445,7 +484,12 @@ impl Site {
 
         let index = self.file_index(config);
         let (pages, passages): (Vec<_>, Vec<_>) = hidden.iter().copied().partition(|text| text.is_whole_page);
-        let attachments = self.referenced_files(&index, &pages, &unlinked);
+        let mut attachments = self.referenced_files(&index, &pages, &unlinked);
+        let selection = &self.publication.selection;
+        let included = selection.passages.hidden_includes.keys().map(SourcePath::to_string);
+        for file in included.chain(selection.files_in_withheld_folders()) {
+            attachments.extend(unlinked.get(self.file_url(&file)).copied());
+        }
         let mut private = &attachments | &self.referenced_files(&index, &passages, &unlinked);
         if private.is_empty() {
             return BTreeSet::new();
@@ -453,6 +497,13 @@ impl Site {
 
         // The mentions in one of these files count only once that file proves to be public.
         let mut uses = self.public_uses(&index, |_| true, |file| !private.contains(file), config, theme);
+        // The site's own URL is a link, even in code.
+        for document in self.pages.iter().chain(&self.not_found).filter_map(|page| page.document.as_deref()) {
+            if index.own_url.is_some_and(|url| document.text.contains(url) || !document.inclusions.is_empty())
+            {
+                uses.files.extend(index.at_own_urls(&document.published_text()));
+            }
+        }
         self.take_public(&index, &mut uses, &mut private);
 
         // A sentence outweighs a hidden passage, but not an unpublished page.

@@ -1,36 +1,36 @@
-//! Stops the build for the pages that are probably as private as a withheld page: its translations, and the pages of the
-//! folder whose index it is. They may just as well be finished, so only their author can decide.
+//! Finds the pages that are probably as private as a withheld page: its translations, and the pages of the folder whose
+//! index it is. They may just as well be finished, so only their author can decide.
 
 use std::collections::BTreeMap;
 
 use crate::Diagnostic;
 use crate::base::files::path::SourcePath;
-use crate::base::locale::language;
 use crate::site::config::Config;
-use crate::site::languages::original_key;
-use crate::site::pages::cascade::name_and_language;
+use crate::site::languages::{language_in_path, original_key};
+use crate::site::publication::Verdict;
 use crate::site::publication::notes::file_list;
-use crate::site::publication::{Verdict, withhold};
+use crate::site::publication::undecided::{LIST_PAGES, Undecided};
 use crate::site::{Page, Site, join};
 
 impl Site {
-    /// Returns an error for each withheld page that has undecided companions. Another generator's project gets none,
-    /// because that generator publishes the same pages.
-    pub(crate) fn undecided_companions(&self, config: &Config) -> Vec<Diagnostic> {
-        if self.settings.is_migrated {
-            return Vec::new();
+    /// Asks about each withheld page's companions. Another generator publishes the pages below an index regardless.
+    pub(in crate::site) fn undecided_companions(&self, config: &Config) -> Vec<Undecided> {
+        let mut undecided = self.translations_of_withheld_pages(config);
+        if !self.settings.is_migrated {
+            let verdicts = self.publication.selection.verdicts.iter();
+            let unreleased =
+                verdicts.filter(|(_, verdict)| **verdict == Verdict::Draft || verdict.is_scheduled());
+            undecided.extend(unreleased.filter_map(|(index, _)| self.pages_below(index, config)));
         }
-        let mut errors = Vec::from_iter(self.drafts().filter_map(|draft| self.pages_below(draft, config)));
-        errors.extend(self.translations_of_withheld_pages(config));
-        errors
+        undecided
     }
 
-    fn written_pages(&self) -> impl Iterator<Item = &Page> {
+    pub(in crate::site) fn written_pages(&self) -> impl Iterator<Item = &Page> {
         self.pages.iter().filter(|page| page.document.is_some() && !page.is_borrowed)
     }
 
-    /// If `draft` is a folder's index, reports the folder's pages that the rest of the site doesn't link to.
-    fn pages_below(&self, draft: &SourcePath, config: &Config) -> Option<Diagnostic> {
+    /// If `draft` is a folder's index, asks about the folder's pages that the rest of the site doesn't link to.
+    fn pages_below(&self, draft: &SourcePath, config: &Config) -> Option<Undecided> {
         let folder =
             if draft.is_index() { draft.folder().to_owned() } else { join(draft.folder(), draft.stem()) };
         let index = &self.pages[self.folders.get(&folder)?.index];
@@ -43,21 +43,27 @@ impl Site {
             self.written_pages().partition(|page| page.file().starts_with(&folder));
         let linked = outside.into_iter().flat_map(Page::linked_pages).map(|page| self.pages[page].file());
         let linked: foldhash::HashSet<_> = linked.collect();
-        if inside.iter().all(|page| linked.contains(page.file()) || is_declared_public(page, config)) {
+        let unlinked = inside
+            .into_iter()
+            .filter(|page| !linked.contains(page.file()) && !is_declared_public(page, config));
+        let files = Vec::from_iter(unlinked.map(Page::file));
+        if files.is_empty() {
             return None;
         }
 
-        // Every page is named, because the hint withholds them all.
-        let files = file_list(&Vec::from_iter(inside.into_iter().map(Page::file)));
-        let message = format!("this index is a draft, but other pages in `{folder}` are not: {files}");
-        Some(undecided(draft.as_str(), message, &folder))
+        let message =
+            format!("this index is not published, but other pages in `{folder}` are: {}", file_list(&files));
+        Some(undecided(draft.as_str(), message, &files))
     }
 
-    fn translations_of_withheld_pages(&self, config: &Config) -> Vec<Diagnostic> {
+    fn translations_of_withheld_pages(&self, config: &Config) -> Vec<Undecided> {
+        let selection = &self.publication.selection;
         let mut originals = BTreeMap::new();
-        for (path, verdict) in &self.publication.selection.verdicts {
-            let is_private =
-                *verdict == Verdict::Draft || verdict.refusal().is_some() && config.withholds(path.as_str());
+        for (path, verdict) in &selection.verdicts {
+            // A generator with a flag of its own publishes the translations of its drafts.
+            let is_own_draft = *verdict == Verdict::Draft
+                && (!config.project.pages.has_draft_flag || selection.tolerated.contains(path));
+            let is_private = is_own_draft || verdict.refusal().is_some() && config.withholds(path.as_str());
             if is_private && path.is_markdown() {
                 originals.insert(original_key(path, &config.language), path.as_str());
             }
@@ -71,38 +77,34 @@ impl Site {
             originals.remove(&original_key(&SourcePath::new(page.file()), &config.language));
         }
 
-        let mut errors = Vec::new();
+        let mut questions = Vec::new();
         for page in self.written_pages() {
             let path = SourcePath::new(page.file());
             // Without its original, neither `a.fr.md` nor `fr/a.md` may have been placed as a translation.
-            let language = match (name_and_language(&path).1, page.file().split_once('/')) {
-                ("", Some((folder, _))) if language::is_tag(folder) => folder,
-                ("", _) => &page.language,
-                (suffix, _) => suffix,
-            };
+            let language = language_in_path(&path).unwrap_or(&page.language);
             if language != config.language
                 && let Some(original) = originals.get(&original_key(&path, language))
                 && !is_declared_public(page, config)
             {
                 let message = format!("this page may be a translation of `{original}`, which is withheld");
-                errors.push(undecided(page.file(), message, page.file()));
+                questions.push(undecided(page.file(), message, &[page.file()]));
             }
         }
-        errors
+        questions
     }
 }
 
 /// Whether a page has `draft: false`, or a `[withhold]` pattern exempts it.
-fn is_declared_public(page: &Page, config: &Config) -> bool {
+pub(in crate::site) fn is_declared_public(page: &Page, config: &Config) -> bool {
     page.document.as_ref().is_some_and(|document| document.front_matter.says_draft)
         || config.withhold.values().any(|patterns| patterns.exempts(page.file()))
 }
 
-/// Returns the error at `file` that asks for a decision on the file or folder at `path`.
-fn undecided(file: &str, message: String, path: &str) -> Diagnostic {
-    let hint = format!(
-        "to withhold `{path}`, {}. To publish it, put a `!` before that pattern, or give each page `draft: false`",
-        withhold::remedy(path)
-    );
-    Diagnostic::error("access-rule", file, message).hint(hint)
+fn undecided(file: &str, message: String, pages: &[&str]) -> Undecided {
+    Undecided {
+        name: "private".to_owned(),
+        problem: Diagnostic::error("access-rule", file, message),
+        files: Some(pages.iter().copied().map(SourcePath::new).collect()),
+        advice: LIST_PAGES,
+    }
 }

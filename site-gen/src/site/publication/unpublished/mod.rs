@@ -8,6 +8,7 @@ mod privacy_flags;
 
 use std::sync::Arc;
 
+pub(super) use self::companions::is_declared_public;
 pub(in crate::site) use self::privacy_flags::is_flagged_draft;
 use super::host_files::is_host_file;
 use super::notes::file_list;

@@ -1,5 +1,6 @@
 //! Makes a page a draft if it has any of the [`flags`] with which authors keep a file private, in every kind of project.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::is_marked_as_draft;
@@ -8,13 +9,16 @@ use crate::base::diagnostic::rules::RuleId;
 use crate::base::files::path::SourcePath;
 use crate::markdown::Document;
 use crate::markdown::flags::{self, Flag, Privacy};
+use crate::site::Site;
 use crate::site::config::Config;
+use crate::site::publication::undecided::Undecided;
 
 impl Config {
     /// Whether a flag keeps its file off a site that is built without `--drafts`. Another generator's configuration can
-    /// publish drafts, but not private files.
-    pub(super) fn honors(&self, flag: &Flag) -> bool {
-        flag.privacy == Privacy::Private || !self.project.pages.publishes_drafts
+    /// publish drafts, but not private files. A list in `[withhold]` replaces an inexact flag of the same name.
+    pub(in crate::site) fn honors(&self, flag: &Flag) -> bool {
+        let is_settled = !flag.is_exact() && self.withhold.contains_key(&flag.key);
+        !is_settled && (flag.privacy == Privacy::Private || !self.project.pages.publishes_drafts)
     }
 
     /// Returns the flag that withholds a file that would be copied.
@@ -57,11 +61,34 @@ impl Config {
 
         let message = format!("this page is not published because of its `{key}` key");
         let note = warning("ignored-setting", message.clone()).one_of(message).note();
-        let hint = match key.as_str() {
-            flags::TAGS => "to publish the page, reword its tag that means a draft or a private page",
-            _ => "to publish the page, remove the key",
-        };
-        (!self.drafts).then(|| note.hint(hint))
+        (!self.drafts).then(|| note.hint("to publish the page, remove the key"))
+    }
+}
+
+impl Site {
+    /// Asks about the pages with a flag that is not exact, such as the tag `private`. One list settles each key.
+    pub(in crate::site) fn doubtful_flags(&self, config: &Config) -> Vec<Undecided> {
+        let mut by_key: BTreeMap<String, Undecided> = BTreeMap::new();
+        let documents =
+            self.written_pages().chain(&self.not_found).filter_map(|page| page.document.as_deref());
+        for document in documents.filter(|_| !config.drafts) {
+            for Flag { key, span, .. } in
+                flags::doubts(&document.text).into_iter().filter(|flag| config.honors(flag))
+            {
+                let item = by_key.entry(key.clone()).or_insert_with(|| {
+                let message = format!("`{key}` may mark this page as a draft or as private");
+                let problem = Diagnostic::error("access-rule", document.path.as_str(), message);
+                Undecided {
+                    name: key,
+                    problem: problem.at(&document.text, span.unwrap_or_default()),
+                    files: None,
+                    advice: "remove each public page from its list, but keep the list even if it is empty",
+                }
+            });
+                item.files.get_or_insert_default().insert(document.path.clone());
+            }
+        }
+        by_key.into_values().collect()
     }
 }
 

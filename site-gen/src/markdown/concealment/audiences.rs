@@ -1,0 +1,320 @@
+//! Decides who may read a named block. Only a declaration hides one. A block without a known audience becomes a
+//! [`BlockQuestion`] for the site's owner.
+
+use std::collections::BTreeSet;
+
+use super::named_blocks::{Flaw, NamedBlock, NamedBlocks, Syntax, first_word, roles};
+use super::{Page, attribute_lists, known_names, private_names};
+use crate::Diagnostic;
+use crate::base::diagnostic::Lines;
+use crate::base::files::path::SourcePath;
+use crate::markdown::components::key;
+
+pub(crate) const SOLUTION: &str = "solution";
+
+/// The keys of the built-in private blocks. As an HTML class, `private` is as likely to describe an API.
+const PRIVATE: &str = "private";
+const TEACHER_ONLY: &str = "teacheronly";
+
+/// The text before the name of a block that may be unknown.
+const OPENERS: [&str; 10] = [":::", "!!!", "???", "///", "[!", "```{", "~~~{", "admonish", "{{", "</"];
+
+/// The number of bytes after an opener that are searched for a name or a class.
+const HEADER_MAX: usize = 200;
+
+/// What a site declares about the names of blocks. The sets hold keys.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
+pub(crate) struct BlockNames {
+    private: BTreeSet<String>,
+    shown: BTreeSet<String>,
+    /// The components whose templates are in a folder that the build doesn't read.
+    unloaded: BTreeSet<String>,
+    pub(crate) project: ProjectKind,
+}
+
+/// What a project was written for. It decides which unknown blocks stop the build.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash)]
+pub(crate) enum ProjectKind {
+    /// It has a `site.toml`, so every syntax is this generator's.
+    Native,
+    /// It has no configuration. Its `:::` blocks and directives were written for an unknown tool.
+    #[default]
+    Plain,
+    /// Its own generator shows the blocks that it doesn't know.
+    Migrated,
+}
+
+impl BlockNames {
+    pub(crate) fn hide(&mut self, name: &str) {
+        self.private.insert(key(name));
+    }
+
+    pub(crate) fn show(&mut self, name: &str) {
+        self.shown.insert(key(name));
+    }
+
+    pub(crate) fn add_unloaded(&mut self, name: &str) {
+        self.unloaded.insert(key(name));
+    }
+
+    /// Whether `site.toml` lists any name.
+    pub(crate) fn has_lists(&self) -> bool {
+        !self.private.is_empty() || !self.shown.is_empty()
+    }
+
+    /// Whether a block that reaches the parser is there by the owner's choice.
+    pub(in crate::markdown) fn is_shown(&self, name: &str) -> bool {
+        self.shown.contains(&key(name)) || key(name) == SOLUTION
+    }
+
+    pub(crate) fn is_private(&self, name: &str) -> bool {
+        key(name) == PRIVATE || self.is_private_class(name)
+    }
+
+    fn is_private_class(&self, class: &str) -> bool {
+        let key = key(class);
+        key == TEACHER_ONLY || self.private.contains(&key)
+    }
+}
+
+/// The settings that decide the audience of one page's blocks.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct BlockRules<'a> {
+    pub(crate) names: &'a BlockNames,
+    /// Whether the page's solutions are released; `None` if nothing says so.
+    pub(crate) solutions: Option<bool>,
+}
+
+/// A block that is shown, although nothing declares its audience.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct BlockQuestion {
+    pub(crate) name: String,
+    pub(crate) doubt: Doubt,
+    /// An error at the block.
+    pub(crate) problem: Diagnostic,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Doubt {
+    /// The owner must decide.
+    Undecided,
+    /// The name is one of the `private_names`, so the owner must decide unless the site's theme uses it.
+    Suspicious,
+    /// The block is public for now, but would be undecided in a [native](ProjectKind::Native) project.
+    Tolerated,
+}
+
+impl BlockRules<'_> {
+    /// Whether a text may have a block to hide or to ask about. This is much faster than finding the blocks.
+    pub(super) fn may_apply_to(self, text: &str) -> bool {
+        let after = |marker: &'static str| {
+            let ends = memchr::memmem::find_iter(text.as_bytes(), marker).map(move |at| at + marker.len());
+            ends.map(|end| &text[end..text.floor_char_boundary(end + HEADER_MAX)])
+        };
+        let name = |header| {
+            first_word(str::trim_start_matches(header, [' ', '\t', ':', '+', '{', '<', '%', '-', '.']))
+        };
+        let is_special = |name: &str| {
+            let key = key(name);
+            self.names.is_private(name)
+                || key == SOLUTION
+                || private_names::has_block(&key)
+                || self.names.unloaded.contains(&key)
+        };
+        let is_unknown =
+            |name: &str| !name.is_empty() && !known_names::is_element(name) && !known_names::contains(name);
+        let has_special_word = |header: &str| {
+            let line = header.lines().next().unwrap_or_default();
+            line.contains("#sol-")
+                || line.split(|c: char| !c.is_alphanumeric() && !"-_".contains(c)).any(is_special)
+        };
+
+        OPENERS.into_iter().flat_map(after).map(name).any(|name| is_unknown(name) || is_special(name))
+            || ["<", "{%", "\n::"].into_iter().flat_map(after).map(name).any(is_special)
+            || roles(text).any(|(_, name)| is_special(name))
+            || after(":::").any(|header| header.trim_start_matches([':', ' ']).starts_with('{'))
+            || after("{")
+                .filter(|it| attribute_lists::starts_list(it))
+                .chain(after("class"))
+                .any(has_special_word)
+    }
+
+    fn is_unreleased(self, name: &str) -> bool {
+        self.solutions == Some(false) && key(name) == SOLUTION
+    }
+
+    /// Whether a class keeps an HTML element from readers.
+    pub(super) fn hides_class(self, class: &str) -> bool {
+        self.names.is_private_class(class) || self.is_unreleased(class)
+    }
+
+    /// Returns the name that keeps a block from readers, if it has one. Elements are hidden with the invisible ones.
+    fn hiding_name<'b>(self, block: &NamedBlock<'b>) -> Option<&'b str> {
+        let hides = |name: &&str| self.names.is_private(name) || self.is_unreleased(name);
+        block.names().find(hides).filter(|_| block.syntax != Syntax::HtmlClass)
+    }
+
+    /// Returns the name of a shown block that nothing has declared, and how much that matters.
+    fn doubt<'b>(
+        self,
+        block: &NamedBlock<'b>,
+        has_template: &dyn Fn(&str) -> bool,
+    ) -> Option<(&'b str, Doubt)> {
+        let is_listed = |name: &str| self.names.shown.contains(&key(name));
+        let has_only_classes = matches!(block.syntax, Syntax::Attributes | Syntax::HtmlClass);
+        let is_asked = match self.names.project {
+            ProjectKind::Native => true,
+            ProjectKind::Plain => {
+                matches!(block.syntax, Syntax::Container | Syntax::Division | Syntax::Directive)
+            }
+            ProjectKind::Migrated => false,
+        };
+        // A template may hide what it receives, and this syntax bypasses it.
+        let doubt = |is_asked: bool, name| {
+            if is_asked || has_template(name) { Doubt::Undecided } else { Doubt::Tolerated }
+        };
+
+        for name in block.names().filter(|name| !is_listed(name)) {
+            let key = key(name);
+            if key == SOLUTION && self.solutions.is_none() && block.syntax != Syntax::HtmlClass {
+                return Some((SOLUTION, doubt(self.names.project != ProjectKind::Migrated, name)));
+            }
+            if has_only_classes && private_names::has_class(&key) {
+                return (!has_template(name)).then_some((name, Doubt::Suspicious));
+            }
+            if !has_only_classes && private_names::has_block(&key) {
+                return Some((name, doubt(is_asked, name).min(Doubt::Suspicious)));
+            }
+        }
+
+        let is_known = |name: &str| is_listed(name) || key(name) == SOLUTION || known_names::contains(name);
+        let name = block.names().next().filter(|name| name.contains(char::is_alphabetic))?;
+        let is_block = !has_only_classes && block.syntax != Syntax::Loose && block.end.is_ok();
+        (is_block && !block.names().any(is_known)).then(|| (name, doubt(is_asked, name)))
+    }
+}
+
+impl<'a> Page<'a> {
+    /// Hides the private blocks and the unreleased solutions, and returns their text.
+    pub(super) fn hide_private_blocks(&mut self, found: &NamedBlocks<'a>, rules: BlockRules<'_>) -> String {
+        let mut hidden = Vec::new();
+        let mut hidden_end = 0;
+        let mut first_container = None;
+        for block in &found.blocks {
+            let Some(name) = rules.hiding_name(block) else { continue };
+            match &block.end {
+                // A block may start in another one and end after it.
+                Ok(end) if *end <= hidden_end => {}
+                Ok(end) => {
+                    hidden.push(block.opening.start.max(hidden_end)..*end);
+                    hidden_end = *end;
+                }
+                Err(_) if block.opening.start < hidden_end => {}
+                Err(flaw) => self.refuse_flawed(block, name, flaw),
+            }
+            if self.text[block.opening.clone()].starts_with(":::") {
+                first_container.get_or_insert(block.opening.start);
+            }
+        }
+
+        if let Some(start) = first_container
+            && let Some(closer) = found.stray_closers.iter().find(|closer| closer.start > start)
+        {
+            let message =
+                "this line closes nothing, so a private block above it may have ended too early".to_owned();
+            self.refuse(closer.clone(), message, "remove the line of colons that doesn't belong");
+        }
+
+        let text = String::from_iter(hidden.iter().flat_map(|range| [&self.text[range.clone()], "\n"]));
+        self.hidden.extend(hidden.iter().cloned());
+        self.treat_as_code(hidden);
+        text
+    }
+
+    fn refuse_flawed(&mut self, block: &NamedBlock<'_>, name: &str, flaw: &Flaw) {
+        let span = block.opening.clone();
+        let subject = format!("this `{name}` block");
+        let (problem, hint) = match flaw {
+            Flaw::Unclosed(closer) => return self.never_closed(span, &subject, closer),
+            Flaw::Unopened => return self.never_opened(span, &subject),
+            Flaw::NoIndentedBody => ("has no indented body", "indent its text by four spaces"),
+            Flaw::TwoColons => ("starts with only two colons", "write `:::`"),
+            Flaw::InCode => (
+                "is code, because it is indented or follows a fence that is never closed",
+                "remove the indentation or close the fence; to show the block, put it in a fenced block",
+            ),
+            Flaw::Unattached => (
+                "is neither a `:::` block nor a `[span]` on one line",
+                "put the text between `::: private` and `:::` instead, or remove the class to publish it",
+            ),
+        };
+        self.refuse(span, format!("{subject} {problem}"), hint);
+    }
+
+    /// Returns a question for the first shown block of each undeclared name. Call this after everything else has been
+    /// hidden. `is_original` tells whether a migrated project defines a name for its own generator.
+    pub(super) fn ask_about_blocks(
+        &mut self,
+        found: &NamedBlocks<'a>,
+        rules: BlockRules<'_>,
+        path: &SourcePath,
+        has_template: &dyn Fn(&str) -> bool,
+        is_original: &dyn Fn(&str) -> bool,
+    ) -> Vec<BlockQuestion> {
+        let mut hidden = self.hidden.clone();
+        hidden.sort_by_key(|range| range.start);
+        let mut hidden = hidden.into_iter().peekable();
+        let mut hidden_end = 0;
+
+        let lines = std::cell::LazyCell::new(|| Lines::of(self.text));
+        let mut asked = BTreeSet::new();
+        let mut questions = Vec::new();
+        let mut unloaded = Vec::new();
+        for block in &found.blocks {
+            while let Some(range) = hidden.next_if(|range| range.start <= block.opening.start) {
+                hidden_end = hidden_end.max(range.end);
+            }
+            let is_block = block.end.is_ok()
+                || !matches!(block.syntax, Syntax::Admonition | Syntax::Component | Syntax::Loose);
+            // The parser hides a `comment` shortcode.
+            let is_comment = block.name == "comment" && self.text[block.opening.clone()].starts_with('{');
+            let has_owner = block.is_call && (has_template(block.name) || is_original(block.name));
+            if block.opening.start < hidden_end
+                || !is_block
+                || is_comment
+                || has_owner
+                || rules.hiding_name(block).is_some()
+            {
+                continue;
+            }
+
+            let name_key = key(block.name);
+            if block.is_call
+                && rules.names.unloaded.contains(&name_key)
+                && !rules.names.shown.contains(&name_key)
+            {
+                unloaded.push(block);
+            } else if let Some((name, doubt)) = rules.doubt(block, has_template)
+                && asked.insert((key(name), doubt))
+            {
+                let name =
+                    if name.contains(char::is_lowercase) { name.to_owned() } else { name.to_lowercase() };
+                let message = format!("the block `{name}` is declared neither private nor public");
+                let problem = Diagnostic::error("hidden-text", path.as_str(), message);
+                let problem = problem.in_place(lines.place(self.text, block.opening.clone()));
+                questions.push(BlockQuestion { name, doubt, problem });
+            }
+        }
+
+        for NamedBlock { name, opening, .. } in unloaded {
+            let message =
+                format!("the template for `{name}` is not loaded, because `templates/` is among the pages");
+            let hint = format!(
+                "move `templates/` into a folder, and name that with `theme` in `site.toml`; or add `{name}` to \
+                 `blocks.private` or `blocks.show`"
+            );
+            self.refuse(opening.clone(), message, &hint);
+        }
+        questions
+    }
+}

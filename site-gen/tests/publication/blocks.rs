@@ -1,0 +1,246 @@
+//! Tests `::: private`, `[blocks]`, and the stop for a block whose audience nothing declares.
+
+use crate::support::Project;
+use crate::support::generated::files_with;
+use crate::support::program::run;
+use crate::support::site_in_memory::{Built, assert_contains, assert_lacks, line, native};
+use crate::support::site_on_disk::{Written, assert_shows_only, build, build_strictly};
+
+const TEACHERS_ONLY: &str = "{% if params.teacher %}{{ body }}{% endif %}";
+
+/// Every syntax of a block, in which `NAME` is its name, and `@` its body.
+const SYNTAXES: [&str; 20] = [
+    "::: NAME\n@\n:::",
+    "::: NAME Marks\n::: tip\na\n:::\n\n```\n:::\n```\n@\n:::",
+    "::: NAME ::::::::\n\n@\n\n::::::::::::::::::",
+    "::: {#key .NAME title=\"a } b\"}\n@\n:::",
+    ":::{NAME}\n@\n:::",
+    "- a\n\n  ::: NAME\n  @\n  :::",
+    "Term\n:   ::: NAME\n    @\n    :::",
+    "> ::: NAME\n> @\n> :::",
+    "```{NAME} area\n@\n```",
+    "````{exercise}\n```{NAME}\n@\n```\n````",
+    "```{NAME-start} area\n```\n\n@\n\n```{NAME-end}\n```",
+    "```{admonition} Marks\n:class: NAME\n@\n```",
+    "!!! NAME \"Marks\"\n\n    a\n\n    @",
+    "???+ NAME\n\t@",
+    "/// NAME | Marks\n@\n///",
+    "> [!NAME]\n> a\n>\n> b\n@",
+    "```admonish NAME\n@\n```",
+    "{{< NAME >}}@{{< /NAME >}}",
+    "<NAME>\n\n@\n\n</NAME>",
+    "a [b [c] @]{.NAME} {% NAME %}@{% endNAME %} {NAME}`@`",
+];
+
+/// Returns a page with a block named `name` in every syntax, and `zzshown` after each.
+fn every_syntax(name: &str, body: &str) -> String {
+    let blocks = SYNTAXES.map(|syntax| syntax.replace("NAME", name).replace('@', body) + "\n\nzzshown\n\n");
+    format!("# Lab\n\n{}", blocks.concat())
+}
+
+/// Returns the only error of a build.
+#[track_caller]
+fn only_error(site: &Written) -> &str {
+    let errors = Vec::from_iter(site.report.iter().filter(|line| line.starts_with("error")));
+    assert!(errors.len() == 1 && site.files.is_empty(), "{:#?}", site.report);
+    errors[0]
+}
+
+/// Returns the lines that an error asks for.
+fn lines_to_paste(error: &str) -> String {
+    Vec::from_iter(error.split('`').filter(|code| code.contains(" = "))).join("\n")
+}
+
+#[test]
+fn a_declared_block_is_hidden_in_every_syntax_and_project() {
+    for (settings, name, other) in [
+        ("", "private", ("README.txt", "")),
+        ("", "teacher-only", ("README.txt", "")),
+        ("blocks.private = ['Tutor']", "tutor", ("templates/components/tutor.html", "{{ body }}")),
+        ("solutions = false", "solution", ("README.txt", "")),
+        ("", "private", ("mkdocs.yml", "site_name: T\ndocs_dir: content")),
+    ] {
+        for line_end in ["\n", "\r\n"] {
+            let page = every_syntax(name, "zzhidden").replace('\n', line_end);
+            let site = Project::of(&[("site.toml", settings), other, ("content/index.md", &page)]).built();
+            assert!(!site.0.report.failed(false), "{name}: {:#?}", site.problems());
+            assert_eq!(files_with(&site.0, "zzhidden"), [""; 0], "{name}: {}", site.text("index.md"));
+            assert_eq!(site.words("index.html").matches("zzshown").count(), SYNTAXES.len(), "{name}");
+        }
+    }
+}
+
+#[test]
+fn a_listed_class_hides_an_element_even_if_html_is_trusted() {
+    let page = "<details class=solution>zzhidden</details>\n\n<p class=\"a tutor\">zzhidden</p> <p class='teacher-only'>zzhidden</p> <p class=\"private\">zzshown</p>";
+    let settings = ("site.toml", "trust_raw_html = true\nsolutions = false\nblocks.private = ['tutor']");
+    assert_shows_only(&build_strictly(&[settings], &[("content/index.md", page)]), &["zzshown"]);
+}
+
+#[test]
+fn a_private_block_whose_extent_is_in_doubt_stops_the_build() {
+    for (passage, index) in [
+        ("::: private\n42", 0),
+        (":: private\n42\n:::", 0),
+        (":::: private\na\n:::\n\n42\n::::", 5),
+        ("::: private :::\n42\n:::", 2),
+        ("!!! private\n42", 0),
+        ("<Private>42", 0),
+        ("42</Private>", 0),
+        ("{{< private >}}42", 0),
+        ("42\n{: .private}", 1),
+        ("```{private-start}\n```\n42", 0),
+        ("    ::: private\n    42\n    :::", 0),
+        ("```\ncode\n\n::: private\n42\n:::", 3),
+        (":::: marks\na\n:::\n\n42\n::::", 5),
+    ] {
+        let site = native("", passage, &[("templates/components/marks.html", TEACHERS_ONLY)]);
+        let lines = Vec::from_iter(site.of_rule("hidden-text").into_iter().map(line));
+        assert!(site.0.report.failed(false) && lines == [3 + index], "{passage}: {:#?}", site.problems());
+    }
+}
+
+#[test]
+fn a_template_that_hides_its_body_is_not_bypassed() {
+    let template = ("templates/components/solution.html", TEACHERS_ONLY);
+    let site =
+        native("", "::: solution ::::::\n\nzzhidden\n\n:::::::::::::::::::", &[template]).passing_strict();
+    assert_eq!(files_with(&site.0, "zzhidden"), [""; 0]);
+
+    for passage in ["```{solution} area\n42\n```", "> [!SOLUTION]\n> 42"] {
+        assert!(native("", passage, &[template]).0.report.failed(false), "{passage}");
+    }
+    let beside_pages = [("site.toml", "solutions = true"), template, ("README.md", "::: solution\n42\n:::")];
+    assert_contains(only_error(&build(&beside_pages, &[])), &["README.md:1", "not loaded"]);
+}
+
+#[test]
+fn one_error_names_every_unknown_block_and_one_paste_settles_it() {
+    let pages = [
+        (
+            "docs/index.md",
+            "# Home\n\n::: answer-key\nzzhidden\n:::\n\n{{#include ../part.md}}\n\n::: solution\nzzhidden\n:::",
+        ),
+        ("part.md", "```{marks}\nzzhidden\n```"),
+        ("docs/a.md", "# A\n\n::: answer-key\nzzhidden\n:::\n\n!!! intuition\n\n    zzshown"),
+        ("docs/next.md", "---\ndraft: true\n---\n::: unfinished\na\n:::"),
+    ];
+    let site = build(&pages, &[]);
+    let error = only_error(&site);
+    assert_contains(error, &["docs/a.md:3", "`answer-key`", "part.md:1", "`solutions = false`"]);
+    assert_lacks(error, &["unfinished"]);
+    assert_shows_only(&build(&pages, &[("site.toml", &lines_to_paste(error))]), &["zzshown"]);
+}
+
+#[test]
+fn a_native_site_asks_about_every_syntax() {
+    for syntax in &SYNTAXES[..SYNTAXES.len() - 1] {
+        let passage = syntax.replace("NAME", "intuition").replace('@', "zzshown");
+        let asks = |settings: &str| native(settings, &passage, &[]).0.report.failed(false);
+        // A known directive may have any class.
+        assert_eq!(asks(""), !syntax.contains(":class:"), "{syntax}");
+        assert!(!asks("blocks.show = ['intuition']"), "{syntax}");
+    }
+}
+
+#[test]
+fn known_and_nameless_blocks_never_stop_the_build() {
+    let names = [
+        "definition",
+        "theorem",
+        "proof",
+        "exercise",
+        "algorithm",
+        "callout-tip",
+        "figure",
+        "code-cell",
+        "tip",
+    ];
+    let mut page = names.map(|name| format!("::: {name}\na\n:::\n\n```{{{name}}}\na\n```\n\n")).concat();
+    page += "::: {#fig-a}\na\n:::\n\n```{r, echo=TRUE}\na\n```\n\n```{.python}\na\n```\n\n!!! Mind the gap\n\n    a\n\n";
+    page += "Pass <private> or List<Private>.\n\n::: package.Class\n\n````md\n::: private\n````\n\n<svg><g>\n</g></svg>";
+    let site: Built = native("", &page, &[]);
+    assert!(!site.0.report.failed(false), "{:#?}", site.problems());
+}
+
+#[test]
+fn another_generators_project_stops_only_for_the_names_that_were_never_published() {
+    let mkdocs = ("mkdocs.yml", "site_name: T");
+    let page = "::: intuition\nzzshown\n:::\n\n??? solution\n\n    zzshown";
+    assert_shows_only(&build(&[mkdocs], &[("docs/index.md", page)]), &["zzshown"]);
+
+    for passage in [
+        "!!! confidential\n\n    zzhidden",
+        "<p class=\"instructor-notes\">zzhidden</p>",
+        "[zzhidden]{.staff-only}",
+    ] {
+        let files = [mkdocs, ("docs/index.md", passage)];
+        let settings = lines_to_paste(only_error(&build(&files, &[])));
+        let site = build(&files, &[("site.toml", &settings)]);
+        assert!(site.succeeded && site.files_with("zzhidden").is_empty(), "{passage}: {:#?}", site.report);
+    }
+}
+
+#[test]
+fn a_style_sheet_settles_a_class_unless_it_hides_it() {
+    for (rule, stops) in
+        [(".teacher-note { color: red }", false), (".teacher-note { display: none }", true), (".a {}", true)]
+    {
+        let site = native("extra_css = ['a.css']", "<p class=\"teacher-note\">a</p>", &[("a.css", rule)]);
+        assert_eq!(site.0.report.failed(false), stops, "{rule}: {:#?}", site.problems());
+    }
+}
+
+#[test]
+fn an_invalid_list_publishes_nothing() {
+    for settings in [
+        "blocks.privat = ['a']",
+        "blocks.private = ['a b']",
+        "blocks.show = ['private']",
+        "[params]\nblocks.private = ['a']",
+    ] {
+        assert!(native(settings, "a", &[]).0.report.failed(false), "{settings}");
+    }
+}
+
+#[test]
+fn an_exercises_task_and_hints_hide_what_a_page_would() {
+    let project =
+        Project::of(&[("site.toml", ""), ("content/index.md", "# Home\n\n```exercise\nid: replica\n```")]);
+    run(&project, "new exercise replica", 0);
+    project.write("templates/components/marks.html", TEACHERS_ONLY);
+    project.write(
+        "exercises/replica/task.md",
+        "zzshown\n\n::: marks\nzzhidden\n:::\n\n::: private\nzzhidden\n:::",
+    );
+    project.write(
+        "exercises/replica/exercise.toml",
+        "title = 'A'\nhints = ['a [zzhidden]{.private}', '[zzhidden]{.private}']",
+    );
+    project.write("exercises/replica/solution.js", "function zzsolution() {}");
+
+    let settings = project.read("site.toml");
+    for (solutions, is_shown) in
+        [("", true), ("solutions = false", false), ("solutions = false\nexercise_solutions = true", true)]
+    {
+        project.write("site.toml", format!("{solutions}\n{settings}"));
+        let site = Written::of(&project, &[]);
+        assert_shows_only(&site, &["zzshown"]);
+        assert_eq!(!site.files_with("zzsolution").is_empty(), is_shown, "{solutions}");
+    }
+
+    project.write("exercises/replica/task.md", "::: answer-key\n42\n:::");
+    assert_contains(&run(&project, "check", 1), &["task.md:1", "answer-key"]);
+}
+
+#[test]
+fn init_declares_the_exclusions_and_the_blocks_that_were_shown() {
+    let project = Project::of(&[
+        ("mkdocs.yml", "site_name: T\nexclude_docs: |\n  /keys/"),
+        ("docs/index.md", "# Home\n\n!!! intuition\n\n    zzshown\n\n??? solution\n\n    zzanswer"),
+        ("docs/keys/one.md", "zzhidden"),
+    ]);
+    run(&project, "init", 0);
+    std::fs::remove_file(project.join("mkdocs.yml")).unwrap();
+    assert_shows_only(&Written::of(&project, &[]), &["zzshown", "zzanswer"]);
+}
