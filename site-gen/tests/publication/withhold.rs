@@ -184,3 +184,12 @@ fn a_page_that_git_ignores_needs_a_link_where_the_content_is_the_project() {
     check_withheld(&[(".gitignore", "*")], &[], &["a.md", "b.md"]);
     check_withheld(&[(".gitignore", "api.md"), ("site.toml", "")], &[], &["content/a.md", "content/api.md"]);
 }
+
+#[test]
+fn a_near_miss_stops_the_build_wherever_it_is_in_its_list() {
+    let others = Vec::from_iter((0..250).map(|number| format!("'/old/{number}.md'"))).join(", ");
+    let settings = format!("withhold.private = [{others}, '/exam/']");
+    let site =
+        crate::support::site_in_memory::native(&settings, "", &[("content/exams/final.md", "# Final")]);
+    assert!(site.0.report.failed(false) && site.problem("nearly matches").message.contains("exams/final.md"));
+}

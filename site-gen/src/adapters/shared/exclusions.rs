@@ -10,13 +10,11 @@ use super::publisher::{Location, Source};
 use super::script_values::Js;
 use super::settings::{COMPUTED, Settings};
 use crate::base::files::glob::{PatternError, PatternSyntax, Patterns};
+use crate::base::files::path_index::PathIndex;
 use crate::base::formats::values;
-use crate::site::publication::withhold::UnmatchedPattern;
+use crate::site::publication::withhold::{Candidates, UnmatchedPattern};
 use crate::site::publication::{Verdict, undecided};
 use crate::{Diagnostic, Severity};
-
-/// The maximum number of patterns in one setting that are checked for whether they match any file.
-const CHECKED_MAX: usize = 200;
 
 /// A set of path patterns from one setting that prevents files from being published.
 #[derive(Debug, Clone)]
@@ -122,19 +120,24 @@ impl Exclusion {
             return Vec::new();
         }
         let own = sources.iter().filter(|source| source.is_translation).map(|source| source.path.to_string());
-        let subjects: Vec<_> = sources.iter().filter_map(|source| self.subject(source)).chain(own).collect();
+        let subjects = LazyCell::new(|| {
+            PathIndex::new(sources.iter().filter_map(|source| self.subject(source)).chain(own).collect())
+        });
+        let list = Arc::new(self.patterns.clone());
         let candidates = LazyCell::new(|| {
             let in_scope = |source: &Source<'_>| self.scope != Scope::Pages || source.path.is_markdown();
             let files = sources.iter().filter(|source| is_candidate(source) && in_scope(source));
-            Vec::from_iter(files.filter_map(|source| Some((source.path.clone(), self.subject(source)?))))
+            let (files, paths) =
+                files.filter_map(|source| Some((source.path.clone(), self.subject(source)?))).unzip();
+            Candidates::new(files, paths)
         });
 
         // Authors often start a pattern with the name of the folder that it is relative to.
         let root = self.relative_to.as_ref().and_then(Location::name).unwrap_or(content);
 
         let (file, text) = &self.origin;
-        let checked = self.patterns.each().take(CHECKED_MAX).filter(|(pattern, _)| !is_precaution(pattern));
-        let unmatched = checked.filter(|(_, alone)| !subjects.iter().any(|subject| alone.covers(subject)));
+        let checked = self.patterns.each().filter(|(pattern, _)| !is_precaution(pattern));
+        let unmatched = checked.filter(|(_, alone)| subjects.covered(alone).next().is_none());
         let reports = unmatched.map(|(pattern, _)| {
             let message = format!("the pattern `{pattern}` in `{}` matches no file", self.key);
             let note = Diagnostic::warning("ignored-setting", file, message).note();
@@ -145,7 +148,7 @@ impl Exclusion {
             let span =
                 written.iter().find_map(|it| text[key..].find(it).map(|at| key + at..key + at + it.len()));
             let note = note.at(text, span.unwrap_or(key..key));
-            UnmatchedPattern::new(note, pattern, &self.patterns, &candidates, root)
+            UnmatchedPattern::new(note, pattern, &list, &candidates, root)
         });
         reports.collect()
     }

@@ -153,6 +153,10 @@ impl Patterns {
             if rules.matched_path_or_any_parents(&*self.subject(path), false).is_whitelist())
     }
 
+    pub(crate) fn texts(&self) -> &[String] {
+        &self.source.1
+    }
+
     pub(crate) fn syntax(&self) -> PatternSyntax {
         self.source.0
     }

@@ -12,4 +12,5 @@ pub(crate) mod glob;
 pub(crate) mod images;
 pub(crate) mod media;
 pub(crate) mod path;
+pub(crate) mod path_index;
 pub(crate) mod saving;

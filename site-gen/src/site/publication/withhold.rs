@@ -1,10 +1,13 @@
 //! Applies and suggests `[withhold]` patterns, and reports the patterns that miss the file that they were meant for.
 
-use std::collections::BTreeSet;
+use std::cell::LazyCell;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use crate::Diagnostic;
 use crate::base::files::glob::{PatternSyntax, Patterns};
 use crate::base::files::path::{SourcePath, case_folded};
+use crate::base::files::path_index::PathIndex;
 use crate::base::web::url::{decoded, is_address};
 use crate::site::config::Config;
 use crate::site::{Page, Site};
@@ -22,7 +25,7 @@ pub(crate) struct UnmatchedPattern {
     note: Diagnostic,
     pattern: String,
     /// All patterns of its setting.
-    list: Patterns,
+    list: Arc<Patterns>,
     near: Vec<NearMatch>,
 }
 
@@ -36,40 +39,85 @@ struct NearMatch {
     correction: String,
 }
 
+/// The files that a setting's patterns may be meant for. They are indexed once for all of its patterns.
+pub(crate) struct Candidates {
+    files: Vec<SourcePath>,
+    /// The files' paths, in the form that the setting uses.
+    index: PathIndex,
+    /// The case-folded names in the paths, by the digits of their stems. The name of a folder ends in a slash.
+    by_digits: BTreeMap<String, BTreeSet<String>>,
+    /// The positions of the paths, by the letters of each name in them, with and without its number prefix.
+    by_letters: foldhash::HashMap<String, Vec<usize>>,
+}
+
+impl Candidates {
+    pub(crate) fn new(files: Vec<SourcePath>, paths: Vec<String>) -> Self {
+        let mut by_digits: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
+        for path in &paths {
+            for name in case_folded(path).split_inclusive('/') {
+                by_digits.entry(digits_of_stem(name)).or_default().insert(name.to_owned());
+            }
+        }
+
+        let index = PathIndex::new(paths);
+        let mut by_letters: foldhash::HashMap<String, Vec<usize>> = foldhash::HashMap::default();
+        for (name, positions) in index.names() {
+            let name = letters(name);
+            by_letters
+                .entry(name.trim_start_matches(|c: char| c.is_ascii_digit()).to_owned())
+                .or_default()
+                .extend(positions);
+        }
+        Self { files, index, by_digits, by_letters }
+    }
+
+    /// Returns the positions of the paths for which [`has_same_words`] holds. The pattern ends in one of their names.
+    fn with_same_words(&self, pattern: &str) -> Vec<usize> {
+        let wanted = letters(pattern);
+        let ends = (0..=wanted.len()).filter_map(|start| self.by_letters.get(wanted.get(start..)?));
+        ends.flatten()
+            .copied()
+            .filter(|position| has_same_words(pattern, &self.index.paths()[*position]))
+            .collect()
+    }
+}
+
 impl UnmatchedPattern {
-    /// Finds the `files` that a pattern would match without a typo, or another common mistake. `content` is the path of
-    /// the content folder in its project.
+    /// Finds the `candidates` that a pattern would match without a typo, or another common mistake. `content` is the path
+    /// of the content folder in its project.
     pub(crate) fn new(
         note: Diagnostic,
         pattern: &str,
-        list: &Patterns,
-        files: &[(SourcePath, String)],
+        list: &Arc<Patterns>,
+        candidates: &Candidates,
         content: &str,
     ) -> Self {
         let mut readings = readings(pattern, list.syntax(), content);
-        let paths = Vec::from_iter(files.iter().map(|(_, path)| case_folded(path)));
-        let names = BTreeSet::from_iter(paths.iter().flat_map(|path| path.split_inclusive('/')));
-        let corrected = Vec::from_iter(readings.iter().flat_map(|reading| corrections(reading, &names)));
+        let corrected = Vec::from_iter(readings.iter().flat_map(|reading| corrections(reading, candidates)));
         readings.extend(corrected);
         readings.truncate(READINGS_MAX);
 
         let meant = Patterns::new(PatternSyntax::LenientGitignore, readings).ok();
-        let is_near = |path: &str| {
-            let is_meant = meant.as_ref().is_some_and(|meant| meant.covers(path))
-                || list.syntax().is_gitignore() && has_same_words(pattern, path);
-            is_meant && !list.exempts(path)
-        };
-        let (near, others): (Vec<_>, Vec<_>) = files.iter().partition(|(_, path)| is_near(path));
+        let paths = candidates.index.paths();
+        let mut near = BTreeSet::from_iter(meant.iter().flat_map(|meant| candidates.index.covered(meant)));
+        if list.syntax().is_gitignore() {
+            near.extend(candidates.with_same_words(pattern));
+        }
+        near.retain(|position| !list.exempts(&paths[*position]));
 
-        let shared_folders = BTreeSet::from_iter(others.into_iter().flat_map(|(_, path)| folders_of(path)));
+        let shared_folders = LazyCell::new(|| {
+            let others = paths.iter().enumerate().filter(|(position, _)| !near.contains(position));
+            BTreeSet::from_iter(others.flat_map(|(_, path)| folders_of(path)))
+        });
         let names_file =
             pattern.trim_end_matches('/').rsplit('/').next().is_some_and(|name| name.contains('.'));
         let each = meant
             .iter()
-            .filter(|_| list.syntax() == PatternSyntax::LenientGitignore)
+            .filter(|_| list.syntax() == PatternSyntax::LenientGitignore && !near.is_empty())
             .flat_map(Patterns::each);
-        let wildcards = Vec::from_iter(each.filter(|(reading, _)| reading.contains('*') && !near.is_empty()));
-        let near = near.into_iter().map(|(file, path)| {
+        let wildcards = Vec::from_iter(each.filter(|(reading, _)| reading.contains('*')));
+        let near = near.iter().map(|position| {
+            let (file, path) = (&candidates.files[*position], &paths[*position]);
             let folder = folders_of(path).find(|folder| !names_file && !shared_folders.contains(folder));
             // Keep a wildcard, so that the corrected pattern also covers future files.
             let wildcard = wildcards
@@ -80,12 +128,12 @@ impl UnmatchedPattern {
             NearMatch { file: file.clone(), path: path.clone(), correction }
         });
         let near = near.collect();
-        Self { note, pattern: pattern.to_owned(), list: list.clone(), near }
+        Self { note, pattern: pattern.to_owned(), list: Arc::clone(list), near }
     }
 
     /// Returns an error if the pattern nearly matches a published file or a page's URL. Otherwise, it is only a note,
     /// because another copy of the project may have the file.
-    fn report(&self, site: &Site, config: &Config) -> Diagnostic {
+    fn report(&self, site: &Site, urls: &PathIndex, config: &Config) -> Diagnostic {
         // A static file has no verdict.
         let is_published = |file: &SourcePath| {
             site.publishes_source(file) || !site.publication.selection.verdicts.contains_key(file)
@@ -94,7 +142,7 @@ impl UnmatchedPattern {
         let mut missed = Vec::from_iter(published.map(|near| (near.path.as_str(), near.correction.clone())));
         if missed.is_empty() {
             missed = self
-                .pages_by_url(site, config)
+                .pages_by_url(site, urls, config)
                 .into_iter()
                 .map(|file| (file, literal_in(&self.list, file)))
                 .collect();
@@ -117,17 +165,17 @@ impl UnmatchedPattern {
         }
     }
 
-    /// Returns the files of the pages whose URLs the pattern matches, as it can if they have slugs.
-    fn pages_by_url<'a>(&self, site: &'a Site, config: &Config) -> Vec<&'a str> {
+    /// Returns the files of the pages whose URLs the pattern matches, as it can if they have slugs. `urls` has each
+    /// page's URL.
+    fn pages_by_url<'a>(&self, site: &'a Site, urls: &PathIndex, config: &Config) -> Vec<&'a str> {
         let base = config.base_path().unwrap_or_default().trim_matches('/');
         let readings = readings(&self.pattern, self.list.syntax(), base);
         // A pattern such as `*.html` is about files, and not about the URLs of pages.
         let literal = readings.into_iter().filter(|reading| !reading.contains('*')).collect();
         let Ok(meant) = Patterns::new(PatternSyntax::LenientGitignore, literal) else { return Vec::new() };
 
-        // Every page's URL ends in `index.html`.
-        let url = |page: &Page| page.url.replace("index.html", "-");
-        let pages = site.pages.iter().filter(|page| page.document.is_some() && meant.covers(&url(page)));
+        let pages = BTreeSet::from_iter(urls.covered(&meant)).into_iter().map(|index| &site.pages[index]);
+        let pages = pages.filter(|page| page.document.is_some());
         pages.map(Page::file).filter(|file| !self.list.exempts(file)).collect()
     }
 }
@@ -165,10 +213,16 @@ fn readings(pattern: &str, syntax: PatternSyntax, root: &str) -> Vec<String> {
     readings
 }
 
+fn letters(text: &str) -> String {
+    case_folded(text).trim_end_matches(".md").replace(|c: char| !c.is_alphanumeric(), "")
+}
+
+fn digits_of_stem(name: &str) -> String {
+    name.rsplit_once('.').map_or(name, |(stem, _)| stem).replace(|c: char| !c.is_ascii_digit(), "")
+}
+
 /// Whether a pattern names `path` or one of its folders, but for punctuation, a number prefix and a page's extension.
 fn has_same_words(pattern: &str, path: &str) -> bool {
-    let letters =
-        |text: &str| case_folded(text).trim_end_matches(".md").replace(|c: char| !c.is_alphanumeric(), "");
     let wanted = letters(pattern);
     // A name such as `_build` is a tool's folder, and not a misspelling of `build.md`.
     if wanted.is_empty() || pattern.contains('*') || pattern.trim_start_matches('/').starts_with('_') {
@@ -199,14 +253,15 @@ fn alternatives(pattern: &str) -> Vec<String> {
     list.split(',').map(|item| format!("{before}{}{after}", item.trim())).collect()
 }
 
-/// Returns `pattern` with one of its segments replaced by a similar one of `names`, in each possible way. The name of a
-/// folder ends in a slash.
-fn corrections(pattern: &str, names: &BTreeSet<&str>) -> Vec<String> {
+/// Returns `pattern` with one of its segments replaced by a similar name, in each possible way.
+fn corrections(pattern: &str, candidates: &Candidates) -> Vec<String> {
     let mut corrected = Vec::new();
     let mut start = 0;
     for segment in pattern.split_inclusive('/') {
         let (before, after) = (&pattern[..start], &pattern[start + segment.len()..]);
-        for name in names {
+        // A dot in the segment may not start an extension.
+        let digits = BTreeSet::from([digits_of_stem(segment), digits_of_stem(&format!("{segment}."))]);
+        for name in digits.iter().filter_map(|digits| candidates.by_digits.get(digits)).flatten() {
             if is_typo(segment, name) || after.is_empty() && names_page(segment, name) {
                 corrected.push(format!("{before}{name}{after}"));
             }
@@ -220,6 +275,9 @@ fn corrections(pattern: &str, names: &BTreeSet<&str>) -> Vec<String> {
 fn is_typo(written: &str, name: &str) -> bool {
     // Without a slash, a pattern also matches a folder.
     let name = if written.ends_with('/') { name } else { name.trim_end_matches('/') };
+    if written.len().abs_diff(name.len()) > 2 {
+        return false;
+    }
     let digits = |text: &str| text.replace(|c: char| !c.is_ascii_digit(), "");
     let letter = |text: &str| {
         text.split(|c: char| !c.is_alphabetic()).rfind(|word| word.len() == 1).map(str::to_owned)
@@ -228,8 +286,7 @@ fn is_typo(written: &str, name: &str) -> bool {
         matches!((letter(written), letter(name)), (Some(one), Some(other)) if one != other);
     let stem = |text: &str| text.split(['.', '/']).next().unwrap_or_default().len();
 
-    written.len().abs_diff(name.len()) <= 2
-        && stem(written).max(stem(name)) >= TYPO_LENGTH_MIN
+    stem(written).max(stem(name)) >= TYPO_LENGTH_MIN
         && written.ends_with('/') == name.ends_with('/')
         && !written.contains('*')
         && strsim::osa_distance(written, name) == 1
@@ -250,7 +307,16 @@ fn names_page(written: &str, name: &str) -> bool {
 impl Site {
     /// Reports each pattern that matches no file.
     pub(crate) fn unmatched_patterns(&self, config: &Config) -> Vec<Diagnostic> {
-        self.publication.selection.unmatched_patterns.iter().map(|it| it.report(self, config)).collect()
+        // Every page's URL ends in `index.html`.
+        let urls = LazyCell::new(|| {
+            PathIndex::new(self.pages.iter().map(|page| page.url.replace("index.html", "-")).collect())
+        });
+        self.publication
+            .selection
+            .unmatched_patterns
+            .iter()
+            .map(|it| it.report(self, &urls, config))
+            .collect()
     }
 }
 
@@ -296,12 +362,4 @@ pub(super) fn patterns_for<'a>(
 /// Returns the folders that contain a file, outermost first, with their trailing slashes.
 fn folders_of(path: &str) -> impl Iterator<Item = &str> {
     path.match_indices('/').map(|(slash, _)| &path[..=slash])
-}
-
-/// Describes the setting that withholds a file or folder.
-pub(super) fn remedy(path: &str) -> String {
-    let pattern = toml::Value::from(literal_pattern(path));
-    format!(
-        "list it at the top of `site.toml`, as in `withhold.private = [{pattern}]`; if that list exists, add to it"
-    )
 }
