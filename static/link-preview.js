@@ -1,18 +1,21 @@
-// Shows a footnote or a glossary's definition beside its link. site.js loads this script when a reader first selects one.
+// Shows a footnote, a term or a numbered item beside its link. site.js loads this script when a reader first points at one.
 (() => {
   /** The space between a preview and its link, and around it in the window, in pixels. */
   const GAP = 8;
+  /** How long the mouse must rest on a link, and how long it may take to reach the preview, in milliseconds. */
+  const HOVER_DELAY = 350;
 
   /** @type {(english: string) => string} */
   const translate = Reflect.get(globalThis, "bookSay");
 
-  /** @type {{ link: HTMLAnchorElement, popover: HTMLElement } | null} */
+  /** @type {{ link: HTMLAnchorElement, popover: HTMLElement, isHovered: boolean } | null} */
   let shown = null;
   /**
    * The link whose preview was open when the last press began. The browser closes a popover before the click.
    * @type {HTMLAnchorElement | undefined}
    */
   let pressedWhileOpen;
+  let hoverTimer = 0;
 
   /**
    * Copies the contents of a footnote or a definition.
@@ -65,9 +68,10 @@
 
   /**
    * @param {HTMLAnchorElement} link
-   * @param {Element} source the footnote, or the template of the definition
+   * @param {Element} source the footnote, or the template of the term or item
+   * @param {boolean} isHovered whether the mouse opened it, which moves neither the focus nor the page
    */
-  function open(link, source) {
+  function open(link, source, isHovered) {
     const text = copyOf(source);
     const button = Object.assign(document.createElement("button"), { className: "icon-button", title: translate("Close") });
     button.innerHTML = '<svg viewBox="0 0 24 24" aria-hidden="true"><path d="M7 7l10 10M17 7L7 17"/></svg>';
@@ -84,32 +88,67 @@
     popover.addEventListener("keydown", ({ key, shiftKey, target }) => key === "Tab" && target === (shiftKey ? text : button) && close());
     popover.addEventListener("load", place, true);
 
-    link.scrollIntoView({ block: "nearest", behavior: "instant" });
-    link.focus({ preventScroll: true });
+    if (!isHovered) {
+      link.scrollIntoView({ block: "nearest", behavior: "instant" });
+      link.focus({ preventScroll: true });
+    }
     link.ariaExpanded = "true";
     document.body.append(popover);
     popover.showPopover();
-    shown = { link, popover };
+    shown = { link, popover, isHovered };
     place();
-    text.focus({ preventScroll: true });
+    if (!isHovered) text.focus({ preventScroll: true });
   }
 
   /**
-   * Opens a link's preview, or closes it if it was open.
+   * Whether a copy of a passage would not work.
+   * @param {Element} source
+   */
+  const isInteractive = (source) => source.querySelector(".demo, .exercise, .widget, .tabs");
+
+  /**
+   * Opens a link's preview if the mouse stays on it, unless the reader has opened something else.
    * @param {HTMLAnchorElement} link
    * @param {Element} source
-   * @param {MouseEvent} click
    */
-  function toggle(link, source, click) {
-    const isByPointer = click.detail > 0;
-    const wasOpen = link === (isByPointer ? pressedWhileOpen : shown?.link);
-    close();
-    // A copy of these wouldn't work.
-    if (source.querySelector(".demo, .exercise, .widget, .tabs")) location.assign(link.href);
-    else if (!wasOpen) open(link, source);
+  function hover(link, source) {
+    clearTimeout(hoverTimer);
+    hoverTimer = window.setTimeout(() => {
+      const isBusy = !shown?.isHovered && document.querySelector(":popover-open");
+      if (isBusy || shown?.link === link || !link.matches(":hover") || isInteractive(source)) return;
+      close();
+      open(link, source, true);
+    }, HOVER_DELAY);
   }
 
-  addEventListener("pointerdown", () => (pressedWhileOpen = shown?.link), true);
+  /** Closes a preview that the mouse opened, once it has left both the link and the preview. */
+  function closeIfLeft() {
+    const { link, popover, isHovered } = shown ?? {};
+    if (isHovered && !link?.matches(":hover") && !popover?.matches(":hover, :focus-within")) close();
+  }
+
+  /**
+   * Handles a click on a link, which opens its preview or closes it, or the arrival of a pointer.
+   * @param {HTMLAnchorElement} link
+   * @param {Element} source
+   * @param {PointerEvent} event
+   */
+  function toggle(link, source, event) {
+    if (event.type !== "click") return event.pointerType === "mouse" ? hover(link, source) : undefined;
+
+    clearTimeout(hoverTimer);
+    const isByPointer = event.detail > 0;
+    const wasOpen = link === (isByPointer ? pressedWhileOpen : selectedLink());
+    close();
+    if (isInteractive(source)) location.assign(link.href);
+    else if (!wasOpen) open(link, source, false);
+  }
+
+  /** The link whose preview the reader has opened by selecting it. */
+  const selectedLink = () => (shown?.isHovered ? undefined : shown?.link);
+
+  addEventListener("pointerdown", () => (pressedWhileOpen = selectedLink()), true);
+  addEventListener("pointerout", () => shown?.isHovered && setTimeout(closeIfLeft, HOVER_DELAY));
   addEventListener("scroll", ({ target }) => target instanceof Node && !shown?.popover.contains(target) && place(), true);
   addEventListener("resize", place);
   Reflect.set(globalThis, "bookPreview", toggle);

@@ -207,14 +207,16 @@ globalThis.bookSay = (english, values = {}) => {
     return (loaded[feature] ??= Promise.all([append('link', { rel: 'stylesheet', href }), append('script', { src })]));
   };
 
-  // link-preview.js shows a footnote or a term in place. If it can't be loaded, the link is followed.
-  addEventListener('click', (event) => {
+  // link-preview.js shows a link's target in place. If it can't be loaded, the link is followed.
+  const preview = (event) => {
     const link = event.target.closest?.('a');
     const source = link?.showPopover && document.getElementById(link.dataset.preview ?? '');
     if (!source || !files.preview || hasModifier(event)) return;
     event.preventDefault();
-    load('preview').then(() => bookPreview(link, source, event)).catch(() => (location.href = link.href));
-  });
+    load('preview').then(() => bookPreview(link, source, event)).catch(() => event.type === 'click' && (location.href = link.href));
+  };
+  addEventListener('click', preview);
+  addEventListener('pointerover', preview);
 
   // picture-dialog.js lets readers enlarge a picture that is scaled down or cut off. It is loaded when the page first has one.
   const markReduced = ({ target: box }) => {

@@ -348,7 +348,7 @@ fn show_report(
     outcome: &str,
     format_diagnostics: fn(&[site_gen::Diagnostic], bool) -> Vec<String>,
 ) -> Result<ExitCode, Error> {
-    let Outcome { report, withheld, times, .. } = built;
+    let Outcome { report, withheld, next_release, times, .. } = built;
     match format {
         Format::Human => {
             let color = std::io::stderr().is_terminal() && std::env::var_os("NO_COLOR").is_none();
@@ -374,7 +374,8 @@ fn show_report(
             };
             let is_only_strict = report.failed(strict) && !report.failed(false);
             let cause = if is_only_strict { "; `--strict` treats warnings as errors" } else { "" };
-            print_stderr(&format!("{}: {outcome}{cause}{withheld}", counts.join(", ")));
+            let release = next_release.as_ref().map_or_default(|date| format!("; rebuild on {date} for the next release"));
+            print_stderr(&format!("{}: {outcome}{cause}{withheld}{release}", counts.join(", ")));
         }
         Format::Json => {
             let mut lines: Vec<String> =
@@ -405,17 +406,18 @@ fn time(module: &ModuleTime) -> String {
     .to_string()
 }
 
-fn summary(Outcome { report, withheld, .. }: &Outcome) -> String {
-    serde_json::json!({
-        "summary": {
-            "pages": report.pages,
-            "errors": report.errors(),
-            "warnings": report.warnings(),
-            "files_written": report.files_written,
-            "withheld": withheld,
-        }
-    })
-    .to_string()
+fn summary(Outcome { report, withheld, next_release, .. }: &Outcome) -> String {
+    let mut summary = serde_json::json!({
+        "pages": report.pages,
+        "errors": report.errors(),
+        "warnings": report.warnings(),
+        "files_written": report.files_written,
+        "withheld": withheld,
+    });
+    if let Some(date) = next_release {
+        summary["next_release"] = date.as_str().into();
+    }
+    serde_json::json!({ "summary": summary }).to_string()
 }
 
 fn migrate_links(options: &BuildOptions) -> Result<ExitCode, Error> {

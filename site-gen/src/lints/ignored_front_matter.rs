@@ -135,7 +135,7 @@ fn links_miss_every_term(site: &Site, glossary: &Page, document: &Document) -> b
         if let Target::Page { page, anchor: Some(anchor) } = target
             && site.pages[*page].url == glossary.url
         {
-            if site.term(target).is_some() {
+            if !labels.contains(&anchor.id) && site.preview("", target).is_some() {
                 return false;
             }
             links_to_anchor |= anchors.contains(&anchor.id);

@@ -23,6 +23,7 @@ mod portable_name;
 mod promised_time;
 pub(crate) mod question_answers;
 mod question_ids;
+mod references;
 mod repository_link;
 mod script_url;
 mod share_link;
@@ -62,6 +63,7 @@ pub(crate) fn check(site: &Site, cache: &Cache) -> Vec<Diagnostic> {
         pack_run::check,
         portable_name::check,
         question_ids::check,
+        references::check,
         repository_link::check,
         script_url::check,
         stale_html::check,

@@ -1,4 +1,4 @@
-//! Writes the numbers of figures and tables, and the texts of references, into a page's Markdown copy.
+//! Writes the numbers of figures, tables and blocks, and the texts of references, into a page's Markdown copy.
 
 use std::ops::Range;
 
@@ -6,18 +6,21 @@ use super::source::code::{Code, Nesting};
 use super::source::lines::{continued, prefix_length};
 use super::{Caption, CaptionKind, Document, Edit, Reference, as_markdown, edited};
 
+/// Maps the index of a link to its URL.
+type LinkUrl<'a> = &'a dyn Fn(usize) -> Option<String>;
+
 impl Document {
-    /// Returns the edits for the page's own text.
-    pub(crate) fn number_edits(&self) -> Vec<Edit> {
+    /// Returns the edits for the page's own text. `url` gives the destination of a link that leads to another page.
+    pub(crate) fn number_edits(&self, url: LinkUrl<'_>) -> Vec<Edit> {
         let captions = self.captions.iter().filter(|caption| !caption.span.is_empty());
         let captions = captions.filter_map(|caption| caption_edit(&self.text, caption.span.start, caption));
         let references = self.references.iter().filter(|reference| !reference.span.is_empty());
-        let references = references.filter_map(|it| self.reference_edit(&self.text, it.span.start, it));
+        let references = references.filter_map(|it| self.reference_edit(&self.text, it.span.start, it, url));
         captions.chain(references).collect()
     }
 
     /// Applies the same edits to the text of an include. They are found by their syntax, because their spans are unknown.
-    pub(crate) fn with_numbers(&self, text: &str) -> String {
+    pub(crate) fn with_numbers(&self, text: &str, url: LinkUrl<'_>) -> String {
         let code = Code::find(text, 0, Nesting::InComponents);
         let mut edits = Vec::new();
         for caption in self.captions.iter().filter(|caption| caption.span.is_empty()) {
@@ -47,7 +50,7 @@ impl Document {
                     && text[..at]
                         .ends_with(|last: char| last.is_ascii_alphanumeric() || matches!(last, '/' | '\\'));
                 if !is_in_address && !code.contains(at) {
-                    edits.extend(self.reference_edit(text, at, reference));
+                    edits.extend(self.reference_edit(text, at, reference, url));
                 }
             }
         }
@@ -55,7 +58,7 @@ impl Document {
     }
 
     /// Returns the edit for the reference at offset `at`, unless it has no text or isn't written there.
-    fn reference_edit(&self, text: &str, at: usize, reference: &Reference) -> Option<Edit> {
+    fn reference_edit(&self, text: &str, at: usize, reference: &Reference, url: LinkUrl<'_>) -> Option<Edit> {
         let rest = text.get(at..)?;
         let length = match &reference.mention {
             Some(mention) => rest.len() - rest.strip_prefix(mention)?.len(),
@@ -67,16 +70,17 @@ impl Document {
 
         let mut link = format!("[{}]", as_markdown(&reference.text));
         if reference.mention.is_some() {
-            link += &format!("({})", self.links[reference.link].destination);
+            let own = || self.links[reference.link].destination.clone();
+            link += &format!("({})", url(reference.link).unwrap_or_else(own));
         }
         Some((at..at + length, link))
     }
 }
 
-/// Returns the edit that puts a caption's name before the image, code block or table caption at offset `at`.
+/// Returns the edit that puts a caption's name before the image, block or table caption at offset `at`.
 fn caption_edit(text: &str, at: usize, Caption { name, .. }: &Caption) -> Option<Edit> {
     let (before, block) = text.split_at_checked(at)?;
-    if block.starts_with(['`', '~']) {
+    if block.starts_with(['`', '~']) || block.starts_with(":::") {
         let prefix = continued(&before[before.rfind('\n').map_or(0, |end| end + 1)..]);
         return Some((at..at, format!("{name}.\n{prefix}")));
     }

@@ -84,6 +84,8 @@ pub struct Document {
     pub(crate) comments: Vec<Range<usize>>,
     /// Whether the body has a `<summary>`, which a lint can ask without decoding the body.
     pub(crate) has_summary: bool,
+    /// Whether the body has a definition, a proof or a similar block.
+    pub(crate) has_blocks: bool,
     /// The number of words of prose, including the sentences in plain text blocks.
     pub words: usize,
     /// Whether the original generator would add sections whose anchors are unknown.

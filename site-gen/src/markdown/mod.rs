@@ -58,6 +58,7 @@ mod tree;
 pub(crate) use abbreviations::definition as abbreviation_definition;
 pub(crate) use body::words;
 pub(crate) use body::{WikiFault, WikiTarget};
+pub(crate) use anchors::block_kinds::BlockKind;
 pub(crate) use captions::{Caption, CaptionKind, Reference};
 pub(crate) use components::{
     COMPONENT_FOLDERS, ComponentTemplates, PageValues, Traced, refer_to_theme, written_headings,
@@ -103,7 +104,7 @@ pub(crate) use structure::{Asked, Fold, QuestionPlace, SectionKind, Work, way};
 pub(crate) use syntax::Syntax;
 pub(crate) use text::{as_markdown, link_definition, shortened, title_of_name};
 pub(crate) use tree::{
-    AlertKind, Attributes, Element, Formula, Kind, Node, Step, Table, Value, descendants, edit, walk,
+    AlertKind, Attributes, Block, Element, Formula, Kind, Node, Step, Table, Value, descendants, edit, walk,
 };
 pub(crate) use values::Wanted;
 pub(crate) use widget_fence::{WIDGET, WidgetFence};

@@ -11,7 +11,7 @@ use super::source::code::{Code, Nesting};
 use super::text::title_of_file;
 use super::tree::{Packed, descendants};
 use super::{
-    DEPTH_MAX, Dialect, Document, Fence, FrontMatter, IdStyle, Included, Kind, Link, PageInputs, Problem,
+    DEPTH_MAX, Dialect, Document, Fence, FrontMatter, IdStyle, Included, Kind, Link, Node, PageInputs, Problem,
     Source, body, foreign, front_matter, passes, prepare, structure, unescaped, with_emoji,
 };
 use crate::base::caching::hash::{Key, Parts};
@@ -101,6 +101,9 @@ pub(crate) fn parse_for_site(
     let Title { text: title, frozen_text: frozen_title, has_html_title, has_late_h1 } =
         Title::take(&mut body, path, &front_matter, options.dialect, has_raw_title);
     let definitions = glossary_definitions(&front_matter, &body);
+    if !body.captions.is_empty() {
+        structure::excerpts::of_captions(&body.nodes, &mut body.captions, &body.fences);
+    }
 
     let original_ids = body.aliases(options.dialect.syntax().heading_ids.unwrap_or(IdStyle::Trimmed));
     let fields = body.metadata.iter_mut().map(|field| &mut field.nodes);
@@ -121,6 +124,7 @@ pub(crate) fn parse_for_site(
         frozen_title,
         has_formula,
         has_summary: descendants(&nodes).any(|node| matches!(node.kind, Kind::Summary(_))),
+        has_blocks: descendants(&nodes).any(Node::is_block),
         title_nodes: body.title_nodes,
         title_id: body.title_id,
         has_html_title,

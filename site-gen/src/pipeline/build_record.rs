@@ -33,6 +33,7 @@ struct CompletedBuild {
     pages: usize,
     /// See [`Outcome::withheld`].
     withheld: usize,
+    next_release: Option<String>,
     files: Manifest,
     /// The whole report, which a skipped build repeats.
     diagnostics: Vec<Diagnostic>,
@@ -125,14 +126,14 @@ impl Record {
 
     /// Returns the outcome of the last build, if it had the same inputs and its output is still intact.
     pub(super) fn unchanged_outcome(&self, out: &Path) -> Option<Outcome> {
-        let CompletedBuild { inputs, pages, withheld, files, diagnostics } = &self.last;
+        let CompletedBuild { inputs, pages, withheld, next_release, files, diagnostics } = &self.last;
         let has_same_inputs = inputs.is_some() && *inputs == self.inputs;
         if !has_same_inputs || !files.describes(out) {
             return None;
         }
         let report =
             BuildReport { pages: *pages, diagnostics: diagnostics.clone(), files_written: files.len() };
-        Some(Outcome { report, withheld: *withheld, times: Vec::new() })
+        Some(Outcome { report, withheld: *withheld, next_release: next_release.clone(), times: Vec::new() })
     }
 
     /// Takes the list of files that the last build wrote, for staging the next one. [`Self::unchanged_outcome`] needs
@@ -148,6 +149,7 @@ impl Record {
             inputs: if is_final { self.inputs } else { None },
             pages: outcome.report.pages,
             withheld: outcome.withheld,
+            next_release: outcome.next_release.clone(),
             files,
             diagnostics: outcome.report.diagnostics.clone(),
         };

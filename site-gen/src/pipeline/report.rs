@@ -46,6 +46,8 @@ pub struct Outcome {
     pub report: BuildReport,
     /// The number of source files that are not published.
     pub withheld: usize,
+    /// The date on which the site must be rebuilt to release a page or a solution, such as `2030-01-31`.
+    pub next_release: Option<String>,
     /// The estimated duration of each course module that declares one. Only a check returns these estimates.
     pub times: Vec<ModuleTime>,
 }

@@ -7,7 +7,7 @@ use bytes::Bytes;
 
 use super::branding::Menus;
 use super::config::project::UrlNames;
-use super::config::{Config, CopiedSettings};
+use super::config::{Config, CopiedSettings, Numbering};
 use super::links::{self, LinkData, missing_targets};
 use super::navigation::Navigations;
 use super::navigation::index_links::IndexLinks;
@@ -20,7 +20,7 @@ use crate::Diagnostic;
 use crate::base::execution::parallel;
 use crate::base::files::images::OUTSIDE;
 use crate::base::files::path::SourcePath;
-use crate::markdown::Document;
+use crate::markdown::{self, Document, ParseOptions};
 
 /// The formats that other generators convert to pages.
 const UNCONVERTED_EXTENSIONS: [&str; 5] = [".rst", ".adoc", ".ipynb", ".qmd", ".Rmd"];
@@ -92,14 +92,33 @@ impl Site {
             provisional.add_pages(documents.clone(), &navigations, config);
             navigations.look_up(&provisional, config);
         }
+        if config.numbering == Numbering::Chapter {
+            site.page_data.chapters = site.planned(&documents, &navigations, config).chapters(config);
+        }
         problems.extend(site.add_pages(documents, &navigations, config));
         let redirects = site.resolve_links(config, hidden, &mut problems);
+        site.resolve_mentions();
 
         site.compare_navigations_with_pages(&navigations, config, &mut problems);
         site.settle_files_and_urls(&navigations.main, redirects, config, &mut problems);
         // A dead link that an `allow` comment excuses becomes a link to a file, which another tool may add later.
         links::allow_comments::keep_allowed_links(&mut site, config);
         (site, problems)
+    }
+
+    /// Returns the site with the pages that it will have once the scheduled ones are published.
+    fn planned(&self, documents: &[Arc<Document>], navigations: &Navigations, config: &Config) -> Self {
+        let mut planned = self.clone();
+        let mut documents = documents.to_vec();
+        let selection = &self.publication.selection;
+        for (path, text) in &selection.withheld_texts {
+            if selection.verdicts.get(path).is_some_and(Verdict::is_scheduled) {
+                documents.push(Arc::new(markdown::parse(path, text, ParseOptions::default())));
+                planned.publication.selection.verdicts.insert(path.clone(), Verdict::page(None));
+            }
+        }
+        planned.add_pages(documents, navigations, config);
+        planned
     }
 
     /// Creates a site that has only its files and settings.

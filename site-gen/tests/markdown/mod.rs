@@ -24,6 +24,7 @@ mod raw_html;
 mod snapshots;
 mod tables;
 mod tabs;
+mod textbook;
 mod video_and_audio;
 
 use crate::support::site_in_memory::native;

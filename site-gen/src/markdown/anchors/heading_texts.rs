@@ -24,17 +24,24 @@ pub(in crate::markdown) fn read(
 
 fn text(contents: &[Node], references: &[Reference]) -> String {
     let mut text = String::new();
-    for node in descendants(contents) {
+    add_text(contents, references, &mut text);
+    text.trim().to_owned()
+}
+
+fn add_text(nodes: &[Node], references: &[Reference], text: &mut String) {
+    for node in nodes {
         match &node.kind {
             Kind::Text(words) | Kind::Code(words) | Kind::Address(words) => text.push_str(words),
             Kind::Math(formula) => text.push_str(&math::plain(&formula.mathml)),
-            Kind::Link { index, .. } => text.push_str(Reference::text_of(references, *index)),
+            Kind::Link { index, .. } => match Reference::text_of(references, *index) {
+                "" => add_text(&node.children, references, text),
+                generated => text.push_str(generated),
+            },
             Kind::SoftBreak | Kind::HardBreak => text.push(' '),
             _ if node.element_name() == "br" && !text.ends_with(' ') => text.push(' '),
-            _ => {}
+            _ => add_text(&node.children, references, text),
         }
     }
-    text.trim().to_owned()
 }
 
 impl Document {

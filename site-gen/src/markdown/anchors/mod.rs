@@ -1,5 +1,6 @@
 //! The ids of headings, figures and questions.
 
+pub(super) mod block_kinds;
 pub(super) mod captions;
 pub(super) mod figure_ids;
 pub(super) mod heading_texts;

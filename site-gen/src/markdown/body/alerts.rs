@@ -113,6 +113,7 @@ impl Walker<'_> {
                 let summary = Kind::of_element(Element::new("summary", Attributes::default()), &span);
                 self.container_title(summary, name.clone(), title, title_at);
             }
+            ContainerKind::Block(opening) => self.block_start(opening, title, title_at),
             ContainerKind::Tab | ContainerKind::SelectedTab => {
                 self.tab_start(*kind == ContainerKind::SelectedTab, link);
                 self.container_title(Kind::TabTitle, "Tab".to_owned(), title, title_at);

@@ -86,7 +86,7 @@ fn last_image(nodes: &mut [Node]) -> Option<&mut Image> {
 }
 
 fn label_in(list: &str, kind: CaptionKind) -> Option<&str> {
-    attributes::id(list).filter(|label| CaptionKind::of(label) == Some(kind))
+    attributes::id(list).filter(|label| CaptionKind::of(label).as_ref() == Some(&kind))
 }
 
 /// Adds the paragraph that the parser omits around a figure in a tight list, a definition or a table cell.
@@ -191,15 +191,13 @@ fn leading_table(events: &[SpannedEvent]) -> Option<&[SpannedEvent]> {
 impl Walker<'_> {
     /// Records the caption for the label `id`, and returns its index.
     pub(super) fn caption(&mut self, kind: CaptionKind, id: String, span: &Range<usize>) -> usize {
+        let (series, is_private) = self.audience();
         let captions = &mut self.body.captions;
-        let number = captions.iter().rfind(|caption| caption.kind == kind).map_or(1, |last| last.number + 1);
-        captions.push(Caption {
-            kind,
-            number,
-            id,
-            name: kind.name(number, &Words::new()),
-            span: span.clone(),
-        });
+        let previous = captions.iter().rfind(|caption| caption.series == series && caption.kind == kind);
+        let number = previous.map_or(1, |last| last.number + 1);
+        let (name, span) = (String::new(), span.clone());
+        let caption = Caption { kind, series, is_private, number, id, name, span, excerpt: None };
+        captions.push(Caption { name: caption.name_in(None, &Words::new()), ..caption });
         captions.len() - 1
     }
 
@@ -389,7 +387,7 @@ impl Walker<'_> {
                 "this caption gets no number; put it above or below its table, with a blank line between them, as in \
                 `: Votes {#tbl-votes}`"
             }
-            None => return,
+            Some(CaptionKind::Block(_)) | None => return,
         };
         self.body.problems.push(Problem::warning("ignored-setting", span.clone(), message.to_owned()).note());
     }

@@ -30,7 +30,7 @@ impl Foreign {
         match self {
             Self::InlineFootnote => ("inline footnotes", "`[^name]`, and a line that starts with `[^name]:`"),
             Self::CrossReference => {
-                ("references to anything but figures and tables", "a link, such as `[](#name)`")
+                ("references to anything but figures, tables and numbered blocks", "a link, such as `[](#name)`")
             }
             Self::ReferenceList => ("lists of references and bare numbers", "`@fig-a and @fig-b`"),
             Self::Citation => ("citations", "a link or a footnote"),
@@ -62,7 +62,7 @@ impl Foreign {
             return None;
         }
         let is_package = rest[1 + key.len()..].starts_with('/');
-        let kinds = ["sec-", "sec:", "eq-", "eq:", "lst-", "thm-", "def-", "fig:", "tbl:"];
+        let kinds = ["sec-", "sec:", "eq-", "eq:", "lst-", "fig:", "tbl:"];
         if !is_package && kinds.iter().any(|kind| key.len() > kind.len() && key.starts_with(kind)) {
             return Some(Self::CrossReference);
         }

@@ -15,6 +15,7 @@ mod outline;
 mod references;
 mod tables;
 mod text;
+mod textbook;
 mod unparsed_links;
 mod wiki_links;
 mod word_count;
@@ -65,8 +66,6 @@ pub(super) struct Body {
     pub(super) links: Vec<Link>,
     pub(super) captions: Vec<Caption>,
     pub(super) references: Vec<Reference>,
-    /// Whether the text has something like `@fig-ring`.
-    has_mentions: bool,
     pub(super) unparsed_links: Vec<UnparsedLink>,
     pub(super) wiki_links: Vec<WikiLink>,
     pub(super) fences: Vec<Fence>,
@@ -96,7 +95,7 @@ pub(super) struct Body {
 impl Body {
     /// Parses preprocessed Markdown into the body of a page.
     pub(super) fn parse(prepared: &Prepared<'_>, options: ParseOptions, position: TitlePosition) -> Self {
-        let body = Self::parse_without(&HashSet::default(), &[], prepared, options, position);
+        let body = Self::parse_without(&HashSet::default(), prepared, options, position);
         // Only the parsed page shows which footnotes are cited, because titles and raw HTML can have references too.
         let mut uncited = body.uncited_footnotes();
         if options.dialect.syntax().shows_uncited_footnotes {
@@ -105,15 +104,8 @@ impl Body {
         let mut body = if uncited.is_empty() {
             body
         } else {
-            Self::parse_without(&uncited, &[], prepared, options, position)
+            Self::parse_without(&uncited, prepared, options, position)
         };
-
-        // Likewise, `@fig-ring` may come before the figure that makes it a reference.
-        if body.has_mentions && !body.captions.is_empty() {
-            let mut labels = Vec::from_iter(body.captions.into_iter().map(|caption| caption.id));
-            labels.sort_unstable();
-            body = Self::parse_without(&uncited, &labels, prepared, options, position);
-        }
 
         // Free the spare capacity, because all documents of a site are in memory at once.
         body.headings.shrink_to_fit();
@@ -122,16 +114,14 @@ impl Body {
         body
     }
 
-    /// Like [`Body::parse`], but omits the footnotes with these lowercase labels. `known_labels` has the labels of the
-    /// page's figures and tables, sorted.
+    /// Like [`Body::parse`], but omits the footnotes with these lowercase labels.
     fn parse_without(
         footnotes: &HashSet<String>,
-        known_labels: &[String],
         prepared: &Prepared<'_>,
         options: ParseOptions,
         position: TitlePosition,
     ) -> Self {
-        let mut walker = Walker::new(prepared, options, known_labels);
+        let mut walker = Walker::new(prepared, options);
         let place = |range| prepared.map.range(&range);
         let mut events =
             events(&prepared.text, options.dialect, prepared.inputs, place, &mut walker.body.problems);
@@ -213,8 +203,8 @@ pub(super) struct Walker<'a> {
     /// The formula converter, created when the first formula is found.
     converter: Option<Converter>,
     labels: Labels,
-    /// The labels of the page's figures and tables, once an earlier pass has found them.
-    known_labels: &'a [String],
+    /// The words of the page that may be labels, sorted. Computed on first use.
+    possible_labels: OnceCell<Vec<&'a str>>,
     id_index: headings::IdIndex,
     pub(super) slugs: Slugs,
     /// The number of tables of contents in the text.
@@ -233,7 +223,7 @@ pub(super) struct Walker<'a> {
 }
 
 impl<'a> Walker<'a> {
-    fn new(prepared: &'a Prepared<'a>, options: ParseOptions, known_labels: &'a [String]) -> Self {
+    fn new(prepared: &'a Prepared<'a>, options: ParseOptions) -> Self {
         let shared = prepared.inputs.abbreviations.iter().map(String::as_str);
         Self {
             source: prepared.source,
@@ -248,7 +238,7 @@ impl<'a> Walker<'a> {
             open_tags: Vec::new(),
             converter: None,
             labels: Labels::default(),
-            known_labels,
+            possible_labels: OnceCell::new(),
             id_index: headings::IdIndex::default(),
             slugs: Slugs::default(),
             outline_count: 0,
@@ -508,7 +498,7 @@ impl<'a> Walker<'a> {
         self.close_html();
         let mut nodes = std::mem::take(&mut self.tree).finish();
         self.resolve_equation_references(&mut nodes);
-        self.resolve_own_references();
+        self.resolve_own_references(&mut nodes);
         let Body { title_id, title_nodes, headings, references, .. } = &mut self.body;
         heading_texts::read(headings, (title_id, title_nodes), &nodes, references);
         self.name_raw_headings(&mut nodes);

@@ -62,9 +62,9 @@ impl BlockNames {
         !self.private.is_empty() || !self.shown.is_empty()
     }
 
-    /// Whether a block that reaches the parser is there by the owner's choice.
-    pub(in crate::markdown) fn is_shown(&self, name: &str) -> bool {
-        self.shown.contains(&key(name)) || key(name) == SOLUTION
+    /// Whether `blocks.show` has a name.
+    pub(in crate::markdown) fn is_listed(&self, name: &str) -> bool {
+        !self.shown.is_empty() && self.shown.contains(&key(name))
     }
 
     pub(crate) fn is_private(&self, name: &str) -> bool {

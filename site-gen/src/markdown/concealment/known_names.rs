@@ -1,11 +1,8 @@
 //! The names of the blocks that are known to be for readers.
 
-use crate::markdown::admonitions;
+use crate::markdown::{BlockKind, admonitions};
 use crate::markdown::components::{LAYOUT_TERMS, key};
 use crate::markdown::html::{self, Verdict};
-
-/// The blocks of a textbook. `solution` is not one of them, because its audience is the owner's choice.
-const TEXTBOOK: &str = "algorithm corollary definition example exercise lemma proof proposition theorem";
 
 /// Pandoc's and Quarto's classes for layout.
 const PANDOC: &str =
@@ -42,9 +39,11 @@ const FAMILIES: [&str; 11] = [
 pub(super) fn contains(name: &str) -> bool {
     let (lowercase, key) = (name.to_lowercase(), key(name));
     let mut listed =
-        [TEXTBOOK, PANDOC, MYST, CELLS, COMPONENTS].into_iter().flat_map(|names| names.split(' '));
+        [PANDOC, MYST, CELLS, COMPONENTS].into_iter().flat_map(|names| names.split(' '));
 
-    admonitions::is_container(name)
+    // The audience of a solution is the owner's choice.
+    BlockKind::named(name).is_some_and(|kind| !kind.is_solution() && !kind.is_private())
+        || admonitions::is_container(name)
         || LAYOUT_TERMS.contains(&key.as_str())
         || FAMILIES.iter().any(|family| lowercase.starts_with(family))
         || listed.any(|known| known == key)

@@ -10,7 +10,8 @@
 //! | ```` ```admonish tip title="Title" ```` | the end of its fence | mdBook |
 //! | `{{#tab name="Title" }}`, `{% hint style="tip" %}` | `{{#endtab }}`, `{% endhint %}` | mdBook, GitBook |
 
-use crate::markdown::AlertKind;
+use super::textbook::BlockOpening;
+use crate::markdown::{AlertKind, attributes};
 use crate::markdown::html::{self, Token};
 use crate::markdown::source::tags::{Kind, Statement, Tag};
 
@@ -21,6 +22,8 @@ pub(in crate::markdown) enum ContainerKind {
     Alert(AlertKind, String),
     /// A collapsible `<details>` element, with its default title and whether it is initially open.
     Fold(String, bool),
+    /// A definition, a proof or a similar block.
+    Block(Box<BlockOpening>),
     /// One tab in a group of tabs.
     Tab,
     /// The tab that is selected initially.
@@ -204,8 +207,8 @@ pub(in crate::markdown) fn unquoted_words(line: &str) -> Option<&str> {
 }
 
 fn fenced<'a>(line: &'a str, fence: &'static str) -> Option<Opening<'a>> {
-    let rest = line.strip_prefix(fence)?.trim_start_matches(&fence[..1]).trim();
-    let rest = rest.trim_start_matches(['{', '.']);
+    let header = line.strip_prefix(fence)?.trim_start_matches(&fence[..1]).trim();
+    let rest = header.trim_start_matches(['{', '.']);
     let rest = rest.trim_prefix("callout-");
     let length = rest.find(|c: char| !c.is_ascii_alphanumeric() && c != '-').unwrap_or(rest.len());
     let (name, after_name) = rest.split_at(length);
@@ -224,7 +227,11 @@ fn fenced<'a>(line: &'a str, fence: &'static str) -> Option<Opening<'a>> {
         is_open = attributes.trim_end_matches('}').split_whitespace().any(|word| word == "open");
         title = before.trim();
     }
-    let title = title.strip_circumfix('[', ']').unwrap_or(title).trim();
+    let mut title = title.strip_circumfix('[', ']').unwrap_or(title).trim();
+    // Quarto has only attributes, as in `{.callout-tip title="Title"}`.
+    if let Some(list) = attributes::braces(header).filter(|list| list.len() == header.len()) {
+        title = attributes::pairs(list).into_iter().find(|(key, _)| *key == "title").map_or("", |(_, it)| it);
+    }
 
     let kind = match named(name)? {
         ContainerKind::Fold(name, _) => ContainerKind::Fold(name, is_open),

@@ -6,6 +6,7 @@ pub(super) mod include_tag;
 mod liquid;
 mod program;
 pub(super) mod shortcode;
+pub(super) mod textbook;
 pub(super) mod values;
 
 use std::ops::Range;

@@ -9,6 +9,7 @@ use super::tabs::TabGroup;
 use super::{MARK, Marker, Prepared};
 use crate::markdown::admonitions::{self, ContainerKind, End, Opening};
 use crate::markdown::components::definition_hint;
+use crate::markdown::foreign::textbook;
 use crate::markdown::shortcode::{Pane, Shortcode};
 use crate::markdown::source::blocks::Delimiter;
 use crate::markdown::source::code::{Code, Nesting};
@@ -61,7 +62,8 @@ impl<'a> Scanner<'a> {
     /// The line ends at offset `end`. `prefix` is its indentation with any quote and list markers, and `content` is the
     /// rest.
     pub(super) fn open_container(&mut self, end: usize, prefix: &str, content: &str) -> bool {
-        let Some(Opening { kind, title, end: terminator }) = admonitions::opening(content)
+        let Some(Opening { kind, title, end: terminator }) = self.textbook_block(content)
+            .or_else(|| admonitions::opening(content))
             .or_else(|| admonitions::unspaced(content).filter(|_| self.has_indented_body(end, prefix)))
             .or_else(|| self.next_tab(prefix, content))
             .or_else(|| self.callout(content))
@@ -98,9 +100,13 @@ impl<'a> Scanner<'a> {
             !matches!(kind, ContainerKind::Group | ContainerKind::CodeTabs) && terminator != End::BlankLine;
 
         let title_at = place.start + content.rfind(title).unwrap_or(0);
-        let is_untitled = matches!(kind, ContainerKind::Fold(..)) && title.is_empty();
-        let summary = if is_untitled { self.summary(end) } else { None };
-        let (title, title_at, end) = summary.unwrap_or((title, title_at, end));
+        let title_below = match &kind {
+            _ if !title.is_empty() => None,
+            ContainerKind::Fold(..) => self.summary(end),
+            ContainerKind::Block(block) if block.is_division => self.first_heading(end),
+            _ => None,
+        };
+        let (title, title_at, end) = title_below.unwrap_or((title, title_at, end));
 
         // Only the first tab gets the key that links its group to others.
         let link = match self.containers.open.last_mut() {
@@ -130,6 +136,22 @@ impl<'a> Scanner<'a> {
             pane: shortcode.map_or(Pane::Silent, |shortcode| shortcode.pane()),
         });
         true
+    }
+
+    /// Recognizes a definition, a proof or a similar block, if a closing line follows.
+    fn textbook_block<'b>(&self, content: &'b str) -> Option<Opening<'b>> {
+        let (block, title) = textbook::opening(content, &self.prepared.inputs.settings.blocks)?;
+        let kind = ContainerKind::Block(Box::new(block));
+        (self.at < self.containers.last_end).then_some(Opening { kind, title, end: End::Line(":::") })
+    }
+
+    /// Like [`Self::summary`], for a heading that is the first text after the offset `start`.
+    fn first_heading(&self, start: usize) -> Option<(&'a str, usize, usize)> {
+        let rest = self.prepared.source[start..].trim_start_matches(['>', ' ', '\t', '\r', '\n']);
+        let line = rest.split_inclusive('\n').next()?;
+        let title = line.strip_prefix('#')?.trim_start_matches('#').strip_prefix(' ')?;
+        let end = self.prepared.source.len() - rest.len() + line.len();
+        Some((title.trim_end(), end - title.len(), end))
     }
 
     /// Returns the title of the container that a line opens, or `None` if the line is a sentence that starts with `!!!`
@@ -349,7 +371,7 @@ impl<'a> Scanner<'a> {
         // `::: div` and `::: section` only affect layout, so they are not reported.
         let is_element = matches!(name, "div" | "section");
         let mut names = content.split([':', ' ', '{', '}', '.', '[']);
-        let is_declared = names.any(|name| self.prepared.inputs.settings.blocks.is_shown(name));
+        let is_declared = names.any(|name| self.prepared.inputs.settings.blocks.is_listed(name));
         if !is_element && !is_declared {
             self.prepared.problems.push(if is_typo { problem } else { problem.note() });
         }

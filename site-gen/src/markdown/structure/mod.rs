@@ -3,6 +3,7 @@
 //! These passes only add nodes around others, and mark some. No text is changed or dropped, and only footnotes move. A page
 //! without any of these structures is unchanged.
 
+pub(super) mod excerpts;
 mod family;
 pub(super) mod fingerprints;
 pub(super) mod glossary;
@@ -92,7 +93,8 @@ fn mark_questions(blocks: &mut [Node], headings: &[Heading], sections: &[Section
     let (mut questions, mut inline_questions) = (Vec::new(), Vec::new());
     let (mut count, mut after_quiz) = (0, 0);
     for quiz in sections.iter().filter(|section| section.family == SectionKind::Quiz) {
-        inline_questions.extend(quiz::inline_questions(blocks, after_quiz..quiz.blocks.start, None));
+        inline_questions.extend(quiz::inline_questions(blocks, after_quiz..quiz.blocks.start, &[]));
+        inline_questions.extend(quiz.blocks.clone().flat_map(|at| quiz::questions_in_block(blocks, at, &[])));
         after_quiz = quiz.blocks.end;
 
         let first = quiz.blocks.start + 1;
@@ -100,7 +102,7 @@ fn mark_questions(blocks: &mut [Node], headings: &[Heading], sections: &[Section
             questions.push((first + range.start..first + range.end, kind));
         }
     }
-    inline_questions.extend(quiz::inline_questions(blocks, after_quiz..blocks.len(), None));
+    inline_questions.extend(quiz::inline_questions(blocks, after_quiz..blocks.len(), &[]));
 
     questions.extend(quiz::mark_inline_questions(blocks, inline_questions));
     questions.sort_by_key(|(range, _)| range.start);

@@ -1,6 +1,7 @@
 //! Questions and answers. A question takes one of four forms: an ordered list item, a heading, a bold paragraph, or the
 //! `<summary>` itself. The answer is always a `<details>`.
 
+use std::collections::BTreeMap;
 use std::ops::Range;
 
 use super::{QuestionPlace, grading, heading_level, is_separator, without_trailing_separators};
@@ -60,8 +61,8 @@ pub(super) fn questions(blocks: &mut [Node], headings: &[Heading], count: &mut u
 
 /// A question outside a quiz.
 pub(super) struct InlineQuestion {
-    /// The index of the collapsible section that it is in, if any.
-    parent: Option<usize>,
+    /// The index of each node around it, outermost first.
+    path: Vec<usize>,
     /// Its blocks, of which the last is the answer.
     blocks: Range<usize>,
     /// Whether it is a prompt to pause, or has a question mark and a bold "Correct answer".
@@ -69,24 +70,24 @@ pub(super) struct InlineQuestion {
 }
 
 /// Finds the questions in a range of blocks outside quizzes. These are questions whose answer names the correct choice or
-/// number, and prompts to pause and predict. Collapsible sections are searched too, but only one level deep, so not if the
-/// blocks have a `parent`.
-pub(super) fn inline_questions(
-    blocks: &[Node],
-    range: Range<usize>,
-    parent: Option<usize>,
-) -> Vec<InlineQuestion> {
+/// number, and prompts to pause and predict. `path` leads to the parent of `blocks`. Blocks such as exercises are searched
+/// too, and so are the collapsible sections at the top level.
+pub(super) fn inline_questions(blocks: &[Node], range: Range<usize>, path: &[usize]) -> Vec<InlineQuestion> {
     let mut found = Vec::new();
     // The blocks after the last `<details>`, and after the last one that is not a question's hint.
     let (mut free, mut unanswered) = (range.start, range.start);
-    for at in range.filter(|at| blocks[*at].is_details()) {
+    for at in range {
+        if !blocks[at].is_details() {
+            found.extend(questions_in_block(blocks, at, path));
+            continue;
+        }
         let (details, count) = (&blocks[at], found.len());
         let question =
-            |start: usize, is_standard| InlineQuestion { parent, blocks: start..at + 1, is_standard };
+            |start: usize, is_standard| InlineQuestion { path: path.to_vec(), blocks: start..at + 1, is_standard };
 
         found.extend(standard_start(&blocks[free..at], details).map(|start| question(free + start, true)));
-        if found.len() == count && parent.is_none() {
-            found.extend(inline_questions(&details.children, 0..details.children.len(), Some(at)));
+        if found.len() == count && path.is_empty() {
+            found.extend(inline_questions(&details.children, 0..details.children.len(), &[at]));
         }
         let is_answer = may_be_answer(details);
         if found.len() == count && is_answer {
@@ -103,35 +104,38 @@ pub(super) fn inline_questions(
     found
 }
 
-/// Numbers a page's inline questions, and marks their answers. Groups those in collapsible sections, and returns the others.
+/// Finds the questions in the node at the index `at`, if that is a block such as an exercise.
+pub(super) fn questions_in_block(blocks: &[Node], at: usize, path: &[usize]) -> Vec<InlineQuestion> {
+    if !blocks[at].is_block() {
+        return Vec::new();
+    }
+    let children = &blocks[at].children;
+    inline_questions(children, 1..children.len(), &[path, &[at]].concat())
+}
+
+/// Numbers a page's inline questions, and marks their answers. Groups those inside other nodes, and returns the others.
 ///
 /// Readers' saved answers are identified by the numbers of the standard questions, so the others are numbered after them.
-pub(super) fn mark_inline_questions(
-    blocks: &mut [Node],
-    questions: Vec<InlineQuestion>,
-) -> Vec<QuestionBlocks> {
+pub(super) fn mark_inline_questions(blocks: &mut [Node], questions: Vec<InlineQuestion>) -> Vec<QuestionBlocks> {
     let (mut standard, mut other) = (0, questions.iter().filter(|question| question.is_standard).count());
-    let mut top_level = Vec::new();
-    for neighbors in questions.chunk_by(|one, next| one.parent == next.parent) {
-        let parent = neighbors[0].parent;
-        let mut groups = Vec::new();
-        for question in neighbors {
-            let count = if question.is_standard { &mut standard } else { &mut other };
-            *count += 1;
-            let answer = question.blocks.end - 1;
-            mark_answer(match parent {
-                Some(parent) => &mut blocks[parent].children[answer],
-                None => &mut blocks[answer],
-            });
-            groups.push((question.blocks.clone(), Kind::Question(QuestionPlace::Inline(*count))));
-        }
-
-        match parent {
-            Some(parent) => group(&mut blocks[parent].children, groups),
-            None => top_level.append(&mut groups),
-        }
+    let mut by_parent: BTreeMap<Vec<usize>, Vec<QuestionBlocks>> = BTreeMap::new();
+    for question in questions {
+        let count = if question.is_standard { &mut standard } else { &mut other };
+        *count += 1;
+        by_parent.entry(question.path).or_default().push((question.blocks, Kind::Question(QuestionPlace::Inline(*count))));
     }
-    top_level
+
+    // Grouping changes indexes, so the children come before their parents.
+    for (path, groups) in by_parent.into_iter().rev() {
+        let Some((first, rest)) = path.split_first() else {
+            groups.iter().for_each(|(range, _)| mark_answer(&mut blocks[range.end - 1]));
+            return groups;
+        };
+        let parent = rest.iter().fold(&mut blocks[*first], |node, at| &mut node.children[*at]);
+        groups.iter().for_each(|(range, _)| mark_answer(&mut parent.children[range.end - 1]));
+        group(&mut parent.children, groups);
+    }
+    Vec::new()
 }
 
 fn standard_start(before: &[Node], details: &Node) -> Option<usize> {

@@ -16,7 +16,7 @@ pub(super) use self::builder::TreeBuilder;
 pub(crate) use self::element::{Attributes, Element, TrustedTags, Value};
 pub(super) use self::packed::Packed;
 pub(crate) use self::walk::{Step, descendants, edit, group, remove_first, text, walk};
-use super::html;
+use super::{BlockKind, html};
 use super::structure::{QuestionPlace, SectionKind};
 
 /// An element of a page's body, with its contents.
@@ -81,6 +81,9 @@ pub(crate) enum Kind {
     Figure(usize),
     /// The text of a figure's caption, with the same index.
     Caption(usize),
+    /// A definition, a proof or a similar block. Its first child is a [`Kind::BlockTitle`], which may be empty.
+    Block(Box<Block>),
+    BlockTitle,
     /// A note, tip or warning.
     Alert(AlertKind),
     /// A group of [`Kind::Tab`]s, with the key that links it to other groups.
@@ -151,6 +154,16 @@ pub(crate) struct Table {
     pub(crate) alignments: Vec<pulldown_cmark::Alignment>,
     /// The text of the header cells, which names the table for screen readers.
     pub(crate) label: String,
+}
+
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Block {
+    pub(crate) kind: BlockKind,
+    pub(crate) id: Option<String>,
+    /// The index in the document's captions, if the block is numbered.
+    pub(crate) caption: Option<usize>,
+    /// Whether only the private edition has it.
+    pub(crate) is_private: bool,
 }
 
 /// A collapsible section.
@@ -259,6 +272,10 @@ impl Node {
     /// The name of that element, or an empty string.
     pub(crate) fn element_name(&self) -> &str {
         self.element().map_or("", |element| &element.name)
+    }
+
+    pub(crate) fn is_block(&self) -> bool {
+        matches!(self.kind, Kind::Block(_))
     }
 
     pub(crate) fn is_details(&self) -> bool {

@@ -87,7 +87,7 @@ impl Checked {
 
     /// Builds the outcome from a report and the number of withheld files.
     pub(in crate::pipeline) fn outcome(&self, report: BuildReport) -> Outcome {
-        Outcome { report, withheld: self.withheld, times: Vec::new() }
+        Outcome { report, withheld: self.withheld, next_release: self.site.next_release(), times: Vec::new() }
     }
 }
 

@@ -141,13 +141,13 @@ fn header(document: &Document) -> &str {
 fn structure(page: &Document) -> impl PartialEq {
     // Links and references can lead to these.
     let headings = Vec::from_iter(page.headings.iter().map(|it| (it.level, &it.text, &it.id)));
-    let captions = Vec::from_iter(page.captions.iter().map(|it| (&it.id, it.number)));
+    let captions = Vec::from_iter(page.captions.iter().map(|it| (&it.id, &it.kind, it.series, it.is_private, it.number)));
     let demos = page.fences.iter().filter(|fence| fence.demo.is_some());
     let demos = Vec::from_iter(demos.map(|fence| &fence.demo_ids.id));
 
     // The site holds the resolved targets of these.
     let links = Vec::from_iter(page.links.iter().map(|it| (&it.destination, it.is_image, &it.folder)));
-    let references = Vec::from_iter(page.references.iter().map(|it| (it.link, &it.mention)));
+    let references = Vec::from_iter(page.references.iter().map(|it| (it.link, &it.mention, it.is_private)));
 
     // A new problem may fail the build.
     let problems = Vec::from_iter(page.problems.iter().map(|it| (it.rule, it.severity, &it.message)));

@@ -10,16 +10,10 @@ pub(in crate::render) const FIGURE_SHEET: &str = "numbered-figures.css";
 const FIGURE_END: &str = "</figcaption></figure>\n";
 
 impl<'a> Writer<'a> {
-    /// Returns the `<link>` to the figures' styles, unless it has been written.
-    fn figure_style(&mut self) -> String {
-        let url = self.first_use(FIGURE_SHEET);
-        url.map_or(String::new(), |url| format!("<link rel=\"stylesheet\" href=\"{url}\">"))
-    }
-
     pub(super) fn figure(&mut self, caption: usize, contents: &'a [Node]) {
         self.close_task_label();
         let caption = &self.sheet.document.captions[caption];
-        let style = self.figure_style();
+        let style = self.style_link(FIGURE_SHEET);
         self.block(format!("<figure class=\"numbered\" id=\"{}\">{style}", escaped(&caption.id)));
 
         self.figure_name = (caption.kind == CaptionKind::Figure).then_some(&caption.name);
@@ -49,7 +43,7 @@ impl<'a> Writer<'a> {
         format!(
             "<figure class=\"numbered{space}{attributes} id=\"{}\">{}{content}<figcaption>{}{title}{}",
             escaped(&caption.id),
-            self.figure_style(),
+            self.style_link(FIGURE_SHEET),
             number(caption, !title.is_empty()),
             FIGURE_END
         )

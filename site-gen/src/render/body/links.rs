@@ -2,8 +2,7 @@
 
 use pulldown_cmark::Event;
 
-use super::Writer;
-use super::{image_backdrop, image_size};
+use super::{Sheet, Writer, image_backdrop, image_size};
 use crate::base::files::media::MediaKind;
 use crate::base::web::html::escaped;
 use crate::base::web::url;
@@ -20,15 +19,18 @@ enum Url {
 
 impl<'a> Writer<'a> {
     pub(super) fn link(&mut self, index: usize, class: Option<&str>, contents: &'a [Node]) {
-        let (start, end) = self.link_tags(index, class, &link_text(contents));
-        self.inline(start);
-        match Reference::text_of(self.sheet.references, index) {
-            "" => {}
-            text => self.events.push(Event::Text(text.into())),
+        let reference = Reference::of_link(self.sheet.references, index);
+        if reference.is_some_and(|it| it.mention.is_some() && it.text.is_empty()) {
+            return self.nodes(contents);
         }
 
+        let (start, end) = self.link_tags(index, class, &link_text(contents));
+        self.inline(start);
         let was_in_link = std::mem::replace(&mut self.is_in_link, true);
-        self.nodes(contents);
+        match reference {
+            Some(Reference { text, .. }) if !text.is_empty() => self.events.push(Event::Text(text.as_str().into())),
+            _ => self.nodes(contents),
+        }
         self.is_in_link = was_in_link;
         self.inline(end.to_owned());
     }
@@ -41,9 +43,9 @@ impl<'a> Writer<'a> {
 
         match self.url(index) {
             Url::Internal(url) => {
-                let term = self.sheet.page.targets.get(index).and_then(|target| self.sheet.site.term(target));
-                let preview =
-                    term.map_or(String::new(), |term| format!(" data-preview=\"{}\"", term.preview_id()));
+                let Sheet { site, page, url: from, .. } = self.sheet;
+                let preview = page.targets.get(index).and_then(|target| site.preview(from, target));
+                let preview = preview.map_or_default(|it| format!(" data-preview=\"{}\"", escaped(&it.id())));
                 (format!("<a{class} href=\"{}\"{title}{preview}>", escaped(&url)), "</a>")
             }
             Url::External(url) | Url::Blocked(url) => {

@@ -3,7 +3,7 @@
 //! Read this file first, and then the module for the element that you need:
 //!
 //! 1. Inline content: `links`, with `image_size` and `image_backdrop`, and `line_breaks`.
-//! 2. Blocks: `fences`, with `columns`, and `lists`, `tables`, `captions`, `tabs`, and `elements`.
+//! 2. Blocks: `fences`, with `columns`, and `lists`, `tables`, `captions`, `textbook`, `tabs`, and `elements`.
 //! 3. The parts of a course: `marks`, `questions`, and `modules`.
 
 pub(super) mod captions;
@@ -20,6 +20,7 @@ pub(super) mod modules;
 mod questions;
 mod tables;
 mod tabs;
+pub(super) mod textbook;
 
 use foldhash::HashMap;
 use pulldown_cmark::{Event, Tag, TextMergeStream, html};
@@ -184,14 +185,16 @@ impl<'a> Writer<'a> {
             Kind::Table(table) => self.table(node, table),
             Kind::Figure(caption) => self.figure(*caption, children),
             Kind::Caption(caption) => self.caption(*caption, children),
+            Kind::Block(block) => self.textbook_block(block, children),
             Kind::Alert(kind) => self.alert(*kind, children),
             Kind::Tabs(key) => self.tab_group(key.as_deref(), children),
-            // The table or the group writes the markup of these. An outline without headings has none.
+            // The table, the group or the block writes the markup of these. An outline without headings has none.
             Kind::TableHead
             | Kind::TableRow
             | Kind::TableCell
             | Kind::Tab { .. }
             | Kind::TabTitle
+            | Kind::BlockTitle
             | Kind::Outline(_) => {
                 self.nodes(children);
             }
@@ -294,6 +297,11 @@ impl<'a> Writer<'a> {
         let url = self.sheet.assets.get(name).filter(|_| !self.linked_assets.contains(&name))?;
         self.linked_assets.push(name);
         Some(escaped(&relative_url(self.sheet.url, url)))
+    }
+
+    /// Returns the `<link>` to one of the theme's style sheets, unless it has been written.
+    fn style_link(&mut self, name: &'static str) -> String {
+        self.first_use(name).map_or_default(|url| format!("<link rel=\"stylesheet\" href=\"{url}\">"))
     }
 
     fn next_figure_id(&mut self, name: &str) -> String {

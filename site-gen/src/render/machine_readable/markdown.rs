@@ -151,7 +151,11 @@ impl<'a> PageCopy<'a> {
 /// Returns the edits for a document's copy at `url`. They rewrite its links, remove its hidden text and comments, and
 /// fill in its parameters and includes.
 fn edits(site: &Site, config: &Config, page: &Page, document: &Document, url: &str) -> Vec<Edit> {
-    let mut edits = document.number_edits();
+    let url_elsewhere = |link: usize| match page.targets.get(link)? {
+        Target::Page { page: target, .. } if site.pages[*target].url == page.url => None,
+        target => destination(site, &document.links[link], target, url),
+    };
+    let mut edits = document.number_edits(&url_elsewhere);
     // The new destination of each link in each included file.
     let mut moved = vec![BTreeMap::new(); document.inclusions.len()];
     for (link, target) in document.links.iter().zip(&page.targets) {
@@ -183,7 +187,7 @@ fn edits(site: &Site, config: &Config, page: &Page, document: &Document, url: &s
     let inclusions =
         document.inclusions.iter().zip(&moved).filter(|(edit, _)| !is_unexpanded(document, edit));
     let inclusions = inclusions
-        .map(|((span, text), links)| (span.clone(), with_moved_links(&document.with_numbers(text), links)));
+        .map(|((span, text), links)| (span.clone(), with_moved_links(&document.with_numbers(text, &url_elsewhere), links)));
     // A value or a file that only a comment refers to is not public, even if the comment is.
     let is_in_comment = |at: usize| document.comments.iter().any(|comment| comment.contains(&at));
     let insertions = document.parameters.iter().cloned().chain(inclusions);

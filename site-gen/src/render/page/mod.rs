@@ -35,6 +35,7 @@ use super::theme::tokens::Tokens;
 use crate::base::caching::hash::{Key, Parts};
 use crate::base::catalog::Demo;
 use crate::base::locale::language;
+use super::body::textbook::TEXTBOOK_SHEET;
 use crate::base::locale::words::{Tables, say};
 use crate::base::web::html::escaped;
 use crate::demos::Bundle;
@@ -377,7 +378,15 @@ impl RenderContext<'_> {
 
     /// Renders the HTML that follows a page's text, and that only scripts and links reveal.
     fn hidden_parts(&self, page: &Page) -> String {
-        self.previews(page) + &self.moved_content(page)
+        self.previews(page) + &self.moved_content(page) + &self.handout_marker(page)
+    }
+
+    /// Renders the element by which the print styles recognize a handout, and omit its answers.
+    fn handout_marker(&self, page: &Page) -> String {
+        self.assets.get(TEXTBOOK_SHEET).filter(|_| page.is_handout()).map_or_default(|sheet| {
+            let url = escaped(&relative_url(&page.url, sheet));
+            format!("<link class=\"handout\" rel=\"stylesheet\" href=\"{url}\">\n")
+        })
     }
 
     fn page_values(&self, page: &Page, card: Option<&str>, html: &str) -> Fields {

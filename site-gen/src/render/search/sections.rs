@@ -124,9 +124,19 @@ impl<'a> Collector<'a> {
             Kind::NoteReference { .. } | Kind::NoteBacklinks { .. } => self.line.push(' '),
             Kind::Task(_) | Kind::FootnoteReference(_) => {}
             Kind::Emphasis | Kind::Strong | Kind::Strikethrough => self.nodes(children),
-            Kind::Link { index, .. } => {
-                self.line.push_str(self.document.reference_text(*index));
+            Kind::Link { index, .. } => match self.document.reference_text(*index) {
+                "" => self.nodes(children),
+                generated => self.line.push_str(generated),
+            },
+            Kind::Block(block) => {
+                self.end_line();
+                self.line.extend(block.caption.map(|index| format!("{} ", self.document.captions[index].name)));
                 self.nodes(children);
+                self.end_line();
+            }
+            Kind::BlockTitle => {
+                self.nodes(children);
+                self.end_line();
             }
             Kind::Element(element) => self.element(element, children),
 

@@ -65,6 +65,16 @@ pub(crate) struct CopiedSettings {
     pub(super) is_migrated: bool,
 }
 
+/// What the numbers of figures, tables and blocks start with.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub(crate) enum Numbering {
+    /// Nothing, as in "Figure 3".
+    #[default]
+    Page,
+    /// The page's chapter, as in "Figure 2.3".
+    Chapter,
+}
+
 /// The settings in `site.toml`. Every field has a default, so a project builds without the file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Config {
@@ -164,6 +174,7 @@ pub struct Config {
     pub(crate) exercise_solutions: Option<bool>,
     /// When the `solution` blocks are published, if `site.toml` says so.
     pub(crate) solutions: Option<Release>,
+    pub(crate) numbering: Numbering,
     /// The names of the private blocks, and of those that are known to be public.
     pub(crate) blocks: BlockNames,
     /// The severity that the author has configured for diagnostic rules, by rule name.
@@ -229,6 +240,7 @@ impl Default for Config {
             exercises: BTreeMap::new(),
             exercise_solutions: None,
             solutions: None,
+            numbering: Numbering::default(),
             blocks: BlockNames::default(),
             rules: BTreeMap::new(),
         }
@@ -376,6 +388,15 @@ impl Reader<'_> {
             self.problem(value.span(), format!("`url_style` must be one of {names}"));
         }
         named.map(|(_, style)| style).unwrap_or_default()
+    }
+
+    fn numbering(&mut self, value: &Value<'_>) -> Numbering {
+        match value.get_ref().as_str() {
+            Some("chapter") => return Numbering::Chapter,
+            Some("page") => {}
+            _ => self.problem(value.span(), "`numbering` must be `page` or `chapter`".to_owned()),
+        }
+        Numbering::Page
     }
 
     /// Reads `ignore_access_rules`. Each path is stored with a note, which is reported later only if it matches

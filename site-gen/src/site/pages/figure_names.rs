@@ -1,4 +1,4 @@
-//! Names each page's figures and tables in its language, and gives references the names of their targets.
+//! Names each page's numbered items in its language, and gives references the names of their targets.
 
 use std::borrow::Cow;
 use std::sync::Arc;
@@ -28,7 +28,7 @@ impl Site {
             let page = &self.pages[index];
             let Some(document) = &page.document else { continue };
             let words = || tables.of(&page.language);
-            let names = Vec::from_iter(document.captions.iter().map(|it| it.kind.name(it.number, words())));
+            let names = Vec::from_iter(document.captions.iter().map(|it| it.name_in(self.chapter(page), words())));
             let texts = self.reference_texts(page, words());
             // A document is shared with the cache, so changing it makes a copy.
             if names.iter().chain(&texts).eq(document.generated_texts()) {
@@ -66,7 +66,7 @@ impl Site {
     }
 
     /// Returns the text of a reference in `source`, as shown at the URL `from`. Returns `None` if the link serves as an anchor
-    /// or a comment.
+    /// or a comment, or if it is a mention that leads nowhere.
     pub(crate) fn reference_text(
         &self,
         source: &Page,
@@ -75,8 +75,11 @@ impl Site {
         words: &Words,
     ) -> Option<String> {
         let target = source.targets.get(reference.link)?;
-        if let Some(name) = self.caption_name(from, target, words) {
+        if let Some(name) = self.caption_name(source, from, reference, words) {
             return Some(name);
+        }
+        if reference.mention.is_some() {
+            return None;
         }
         // In a heading, a link without text is a common way to write an anchor.
         let leads_elsewhere =
@@ -119,6 +122,12 @@ impl Site {
         if !self.may_name(from, page) || anchor.is_some_and(|anchor| anchor.state == AnchorState::Dead) {
             return None;
         }
+        let has_no_name = |(anchor, document): (&Anchor, &Arc<Document>)| {
+            document.is_unnamed(&anchor.id) || document.caption_with_id(&anchor.id).is_some()
+        };
+        if anchor.zip(page.document.as_ref()).is_some_and(has_no_name) {
+            return None;
+        }
         let heading = anchor.zip(page.document.as_ref()).and_then(|(anchor, document)| {
             let index =
                 document.heading_with_id(&anchor.id).or(document.heading_with_original_id(&anchor.id))?;
@@ -132,20 +141,26 @@ impl Site {
         text.into_iter().chain([Cow::Borrowed(page.title.as_str())]).find(|text| !text.is_empty())
     }
 
-    /// Returns the name of the figure or table that a link on the page at the URL `from` leads to.
-    fn caption_name(&self, from: &str, target: &Target, words: &Words) -> Option<String> {
-        let Target::Page { page, anchor: Some(anchor) } = target else { return None };
+    /// Returns the name of the numbered item that a reference in `source` leads to, as shown at the URL `from`.
+    fn caption_name(&self, source: &Page, from: &str, reference: &Reference, words: &Words) -> Option<String> {
+        let Target::Page { page, anchor: Some(anchor) } = source.targets.get(reference.link)? else { return None };
         let page = &self.pages[*page];
         let caption = page.document.as_ref()?.caption_with_id(&anchor.id)?;
+        if !source.may_refer(reference, page, caption) {
+            return None;
+        }
 
-        let pattern = if page.url == from {
+        // Within a folder, the chapter identifies the page.
+        let chapter = self.chapter(page);
+        let names_page = chapter.is_some() && caption.is_in_chapter() && page.folder == source.folder;
+        let pattern = if page.url == from || names_page {
             "{figure}"
         } else if self.may_name(from, page) {
             say(words, "{figure} in “{page}”")
         } else {
             say(words, "{figure} on another page")
         };
-        let name = caption.kind.name(caption.number, words);
+        let name = caption.name_in(chapter, words);
         Some(pattern.replace("{figure}", &name).replace("{page}", &shortened(&page.title, TITLE_MAX)))
     }
 }

@@ -7,17 +7,20 @@
 //! 3. `categories` and `cascade` apply the settings of a folder or a section.
 //! 4. `not_found` handles the author's 404 page, and `home_notes` explains a missing home page.
 //! 5. `time` estimates how long a page takes, and `last_updated` finds the date of its last commit.
-//! 6. `figure_names` names figures and the references to them, and `glossary` finds the terms that links preview.
+//! 6. `chapters` numbers the pages, `labels` resolves mentions, and `figure_names` names numbered items and references.
+//! 7. `previews` finds the passages that links show in place.
 
 pub(crate) mod cascade;
 mod categories;
+pub(super) mod chapters;
 pub(crate) mod figure_names;
 pub(super) mod folders;
-pub(crate) mod glossary;
 mod home_notes;
+pub(crate) mod labels;
 pub(crate) mod last_updated;
 pub(super) mod not_found;
 pub(super) mod page;
+pub(crate) mod previews;
 pub(super) mod time;
 pub(super) mod titles;
 
@@ -37,6 +40,8 @@ pub(crate) struct PageData {
     pub(super) opening_with_section: foldhash::HashSet<SourcePath>,
     /// Whether a folder's group in the sidebar starts expanded, if a Docusaurus `_category_` file decides that.
     pub(super) open_folders: BTreeMap<String, bool>,
+    /// Empty unless `numbering` is `chapter`.
+    pub(super) chapters: chapters::Chapters,
     /// The date of each page's last commit; empty unless `last_updated` is on.
     pub(crate) dates: last_updated::Dates,
 }

@@ -127,6 +127,11 @@ impl Page {
         self.setting(key)?.as_bool()
     }
 
+    /// Whether the page is printed without its answers.
+    pub(crate) fn is_handout(&self) -> bool {
+        self.flag("handout") == Some(true)
+    }
+
     /// Whether the page is its folder's index.
     #[must_use]
     pub fn is_index(&self) -> bool {

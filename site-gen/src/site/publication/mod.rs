@@ -150,6 +150,8 @@ pub(crate) struct Selection {
     pub(crate) includers: Includers,
     pub(crate) passages: Passages,
     pub(crate) solutions: Solutions,
+    /// The next date on which a page or a solution is released.
+    pub(crate) next_release: Option<jiff::Timestamp>,
     /// The files that the project's generators exclude, whatever the date.
     pub(crate) excluded: BTreeSet<SourcePath>,
     /// The URLs of the files that are left out because they could run scripts, or are Git LFS pointers.

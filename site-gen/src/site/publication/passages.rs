@@ -39,6 +39,15 @@ impl Passages {
 }
 
 impl Site {
+    /// Whether a private passage, or a page that is not published, seems to have a label.
+    pub(crate) fn has_private_label(&self, label: &str) -> bool {
+        let selection = &self.publication.selection;
+        let passages = selection.passages.private_texts.values().map(String::as_str);
+        let mut texts = passages.chain(selection.withheld_texts.values().map(|text| &**text));
+        let written = format!("#{label}");
+        texts.any(|text| text.split(&written).skip(1).any(|rest| rest.starts_with(['}', ' '])))
+    }
+
     /// Asks about the pages that only private passages link to. They may just as well be in the sidebar on purpose.
     pub(super) fn privately_linked(&self, config: &Config) -> Vec<Undecided> {
         let texts = self.publication.selection.passages.private_texts.iter();

@@ -12,6 +12,7 @@ use crate::base::files::path::SourcePath;
 use crate::base::formats::date::{self, Clock, PageDate};
 use crate::base::formats::values;
 use crate::markdown::{front_matter_text, front_matter_values};
+use crate::site::Site;
 use crate::site::config::Config;
 use crate::site::languages::{language_in_path, original_key};
 use crate::site::source::SourceTree;
@@ -65,9 +66,10 @@ impl Selection {
     /// Withholds the scheduled pages, and decides on each page's solutions. Another generator has its own rules for
     /// `publishDate`. Malformed dates are added to the problems of `tree`.
     pub(crate) fn apply_schedule(&mut self, tree: &mut SourceTree, config: &Config, clock: &Clock) {
-        self.solutions.site = config.solutions.map(|release| release.has_come(clock));
+        self.solutions.site = config.solutions.map(|release| self.has_come(release, clock));
         for (page, release) in releases(tree, SOLUTIONS, config) {
-            self.solutions.pages.insert(page, release.has_come(clock));
+            let has_come = if self.allows(&page) { self.has_come(release, clock) } else { release.has_come(clock) };
+            self.solutions.pages.insert(page, has_come);
         }
 
         if config.project.is_migrated() || config.drafts {
@@ -75,13 +77,30 @@ impl Selection {
         }
         for (page, release) in releases(tree, PUBLISH_DATE, config) {
             if let Release::On(date) = release
-                && !release.has_come(clock)
                 && self.allows(&page)
+                && !self.has_come(release, clock)
             {
                 self.verdicts.insert(page.clone(), Verdict::Withheld(format!("{SCHEDULED} {date}")));
                 self.tolerated.insert(page);
             }
         }
+    }
+
+    /// Whether a release has come. Records the earliest one that is still ahead.
+    fn has_come(&mut self, release: Release, clock: &Clock) -> bool {
+        let has_come = release.has_come(clock);
+        if let (Release::On(date), false) = (release, has_come) {
+            self.next_release = Some(self.next_release.map_or(date, |next| next.min(date)));
+        }
+        has_come
+    }
+}
+
+impl Site {
+    /// The date from which a build publishes more than this one, if any.
+    pub(crate) fn next_release(&self) -> Option<String> {
+        let date = self.publication.selection.next_release?.to_string();
+        Some(date.trim_suffix("T00:00:00Z").to_owned())
     }
 }
 

@@ -1,0 +1,61 @@
+//! Reads the line that opens a textbook's block: `::: definition Title {#def-name}`, or Quarto's `::: {#def-name}`.
+
+use crate::markdown::{BlockKind, BlockNames, CaptionKind, attributes};
+
+/// The class with which the private edition marks a solution that is not released yet.
+const UNRELEASED: &str = "unreleased";
+
+/// What the opening line of a block says, apart from its title.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(in crate::markdown) struct BlockOpening {
+    pub(in crate::markdown) kind: BlockKind,
+    pub(in crate::markdown) id: Option<String>,
+    /// Whether the ID is a label of this kind.
+    pub(in crate::markdown) is_numbered: bool,
+    pub(in crate::markdown) is_private: bool,
+    /// Whether the line has only attributes. A heading below it is then the title, unless they have one.
+    pub(in crate::markdown) is_division: bool,
+    /// The line, to find it in the source.
+    pub(in crate::markdown) line: String,
+}
+
+/// Returns the block that a line opens, and its title as Markdown.
+pub(in crate::markdown) fn opening<'a>(line: &'a str, names: &BlockNames) -> Option<(BlockOpening, &'a str)> {
+    // Pandoc allows colons at the end too.
+    let header = line.strip_prefix(":::")?.trim_start_matches(':').trim().trim_end_matches(':').trim_end();
+    let (words, list) = attributes::split_trailing_list(header).unwrap_or((header, ""));
+    let (name, title) = words.split_at(words.find([' ', '\t', '[']).unwrap_or(words.len()));
+    let title = title.trim();
+    let title = title.strip_circumfix('[', ']').filter(|it| !it.contains("](")).unwrap_or(title);
+
+    let id = attributes::id(list);
+    let labeled = id.and_then(|id| match CaptionKind::of_label(id, names)? {
+        CaptionKind::Block(kind) => Some(kind),
+        _ => None,
+    });
+    let classes = Vec::from_iter(list.split([' ', '{', '}']).filter_map(|word| word.strip_prefix('.')));
+    let kind = if name.is_empty() {
+        let by_label = || BlockKind::named("solution").filter(|_| list.contains("#sol-"));
+        classes.iter().find_map(|class| BlockKind::named(class)).or(labeled.clone()).or_else(by_label)?
+    } else {
+        BlockKind::named(name).or_else(|| labeled.clone().filter(|kind| *kind == BlockKind::own(name)))?
+    };
+
+    let is_numbered = labeled.as_ref() == Some(&kind);
+    // Without a label, this one is an admonition.
+    if kind.name == "Example" && !is_numbered {
+        return None;
+    }
+
+    let mut pairs = attributes::pairs(list).into_iter();
+    let named = pairs.find(|(key, _)| matches!(*key, "title" | "name")).map_or("", |(_, value)| value);
+    let block = BlockOpening {
+        is_private: kind.is_private() || kind.is_solution() && classes.contains(&UNRELEASED),
+        kind,
+        id: id.map(str::to_owned),
+        is_numbered,
+        is_division: name.is_empty(),
+        line: line.to_owned(),
+    };
+    Some((block, if title.is_empty() { named } else { title }))
+}

@@ -1,0 +1,178 @@
+//! Numbered blocks, chapter numbers, references across pages, and their previews.
+
+use proptest::prelude::RngExt as _;
+use proptest::test_runner::{RngAlgorithm, TestRng};
+use site_gen::internal::{Builder, Generated};
+use site_gen::{Severity, Silent};
+
+use crate::support::Project;
+use crate::support::generated::{article, file_text, files_with, from_content_with, place, reported};
+use crate::support::site_in_memory::{assert_contains, assert_lacks};
+
+const CHAPTERS: &str = "numbering = \"chapter\"\nsolutions = true\nmarkdown_copies = true\none_page = true";
+const QUORUM: &str = "::: definition A *quorum* {#def-quorum}\nMore than half.\n:::";
+
+/// Builds a site with these pages beside its home page.
+fn course(config: &str, pages: &[(&str, &str)]) -> Generated {
+    from_content_with(config, &[&[("index.md", "# Course\n")], pages].concat())
+}
+
+/// Builds a site with the page `a.md`, whose first block is on line 3.
+fn sheet(config: &str, blocks: &[&str]) -> Generated {
+    course(config, &[("a.md", &format!("# Sheet\n\n{}\n", blocks.join("\n\n")))])
+}
+
+/// Returns the text of a page, without its tags and its previews.
+fn text(site: &Generated, page: &str) -> String {
+    let html = article(site, &format!("{page}/index.html")).split("<template").next().unwrap_or_default();
+    html.split('<').filter_map(|tag| Some(tag.split_once('>')?.1)).collect()
+}
+
+#[test]
+fn only_a_label_gives_a_number_and_each_kind_is_counted_apart() {
+    let site = sheet(
+        "blocks.show = [\"rule-of-thumb\"]",
+        &[
+            "See @thm-b, [@Def-quorum], [](#alg-vote) and @rule-of-thumb-odd.",
+            QUORUM,
+            "::: theorem\nUnnumbered.\n:::",
+            "::: {#thm-a name=\"Overlap\"}\nA.\n:::",
+            "::: {#thm-b}\n\n## Safety\n\nB.\n:::",
+            "::: {.proof}\nC.\n:::",
+            "::: algorithm {#alg-vote}\n1. Vote.\n:::",
+            "::: rule-of-thumb {#rule-of-thumb-odd}\nD.\n:::",
+            "::: example\nAn admonition.\n:::",
+        ],
+    );
+    assert_eq!(site.report.diagnostics, []);
+    let shown = [
+        "See Theorem 2, Definition 1, Algorithm 1 and Rule of thumb 1.",
+        "Definition 1 (A quorum)",
+        "Theorem\nUnnumbered.",
+        "Theorem 1 (Overlap)",
+        "Theorem 2 (Safety)",
+        "Proof\nC.",
+    ];
+    assert_contains(&text(&site, "a"), &shown);
+    assert_contains(article(&site, "a/index.html"), &["markdown-alert-note"]);
+    assert_lacks(article(&site, "a/index.html"), &["<h2"]);
+}
+
+#[test]
+fn a_block_works_in_any_container_and_with_windows_line_endings() {
+    let indented = |prefix: &str| QUORUM.replace('\n', &format!("\n{prefix}"));
+    for markdown in [
+        format!("- {}", indented("  ")),
+        format!("> {}", indented("> ")),
+        format!("!!! note\n\n    {}", indented("    ")),
+        format!(":::: tab One\n{QUORUM}\n::::"),
+        format!("<details><summary>More</summary>\n\n{QUORUM}\n\n</details>"),
+        QUORUM.replace('\n', "\r\n"),
+    ] {
+        let site = sheet("", &["See @def-quorum.", &markdown]);
+        assert_eq!(site.report.diagnostics, [], "{markdown}");
+        assert_contains(&text(&site, "a"), &["See Definition 1.", "Definition 1 (A quorum)"]);
+    }
+}
+
+#[test]
+fn a_question_in_a_block_is_graded() {
+    let question = "How many?\n\n- 2\n- 3\n\n<details><summary>Answer</summary>\n\nCorrect answer: 3\n\n</details>";
+    let inner = format!("::: exercise {{#exr-a}}\n{question}\n:::");
+    let site = sheet("", &[question, &format!("::::  proof\n{inner}\n\n{question}\n::::"), question]);
+    let html = article(&site, "a/index.html");
+    let positions = [1, 2, 3, 4].map(|number| html.find(&format!("data-question=\"ask-{number}\"")));
+    assert!(positions.is_sorted() && positions[0].is_some(), "{html}");
+}
+
+#[test]
+fn a_solution_is_folded_and_its_items_leave_the_public_numbers_alone() {
+    let blocks = ["::: solution\n::: lemma {#lem-step}\nHIDDEN\n:::\n:::", "::: lemma {#lem-main}\nA.\n:::", "By @lem-main."];
+    let released = sheet("solutions = true", &blocks);
+    assert_contains(&text(&released, "a"), &["Lemma S1", "By Lemma 1."]);
+    assert_contains(article(&released, "a/index.html"), &["<details><summary class=\"textbook-title\">"]);
+
+    let withheld = sheet("solutions = false", &[&blocks[..], &["By @lem-step."]].concat());
+    assert_contains(&text(&withheld, "a"), &["By Lemma 1.", "By @lem-step."]);
+    assert_eq!(place(reported(&withheld, Severity::Warning, "is not public")).0, 15);
+    assert_lacks(article(&withheld, "a/index.html"), &["HIDDEN"]);
+}
+
+#[test]
+fn a_chapter_is_the_stated_number_or_else_the_position_among_the_planned_pages() {
+    let page = |header: &str, label: &str| format!("{header}\n\n::: theorem {{#thm-{label}}}\nA.\n:::\n");
+    let pages = [
+        ("a.md", page("# Time", "a") + "\nSee @thm-d, @thm-e and @thm-f.\n"),
+        ("b.md", page("---\npublishDate: 2999-01-01\n---\n# Later", "b")),
+        ("c.md", page("---\nprivate: true\n---\n# Plan", "c")),
+        ("d.md", page("# Logs", "d")),
+        ("e.md", page("# Week 7: Raft", "e")),
+        ("more/f.md", page("# Clocks", "f")),
+    ];
+    let site = course(CHAPTERS, &Vec::from_iter(pages.iter().map(|(name, text)| (*name, text.as_str()))));
+    assert_contains(&text(&site, "a"), &["Theorem 1.1", "See Theorem 3.1, Theorem 7.1 and Theorem 1.1 in “Clocks”."]);
+}
+
+#[test]
+fn a_reference_to_another_page_agrees_with_search_the_printable_page_and_the_copy() {
+    let site = course(CHAPTERS, &[("a.md", &format!("# A\n\n{QUORUM}\n")), ("b.md", "# B\n\nBy @def-quorum就是.\n")]);
+    assert_eq!(site.report.diagnostics, []);
+    assert_contains(&text(&site, "b"), &["By Definition 1.1就是."]);
+    assert_contains(&file_text(&site, "all/index.html"), &["def-quorum\">Definition 1.1</a>"]);
+    assert_contains(&file_text(&site, "a/index.md"), &["Definition 1.1.\n::: definition A *quorum*"]);
+    assert_contains(&file_text(&site, "b/index.md"), &["[Definition 1.1](../a/index.md#def-quorum)"]);
+    for words in ["by definition 1.1", "definition 1.1 a quorum"] {
+        assert!(files_with(&site, words).iter().any(|file| file.starts_with("assets/search/")), "{words}");
+    }
+}
+
+#[test]
+fn a_reference_that_shows_nothing_is_reported() {
+    let owner = format!("# Owner\n\n{QUORUM}\n");
+    let page = "# A\n\n@def-quorum\n\n@def-quorom\n\n<div id=\"loam\">Loam</div>\n\n[](#loam) @def-org/package\n";
+    let site = course("", &[("a.md", page), ("b.md", &owner), ("c.md", &owner.replace("Owner", "Other"))]);
+    assert_eq!(place(reported(&site, Severity::Warning, "both `b.md` and `c.md`")).0, 3);
+    let missing = reported(&site, Severity::Warning, "nothing is numbered");
+    assert_eq!(missing.hint.as_deref(), Some("did you mean `@def-quorum`?"));
+    assert_eq!(place(reported(&site, Severity::Warning, "`#loam` is neither")).0, 9);
+    assert_eq!(site.report.diagnostics.len(), 3);
+    assert_contains(&text(&site, "a"), &["@def-quorum\n", "#loam @def-org/package"]);
+}
+
+#[test]
+fn a_preview_has_neither_a_solution_nor_the_text_of_an_unlisted_page() {
+    let exercise = ":::: exercise {#exr-a}\nTask.\n\n::: solution\nKey.\n:::\n::::";
+    for (header, is_previewed) in [("", true), ("---\nunlisted: true\n---\n", false)] {
+        let site = course(CHAPTERS, &[("a.md", &format!("{header}# A\n\n{exercise}\n")), ("b.md", "# B\n\nDo @exr-a.\n")]);
+        let html = article(&site, "b/index.html");
+        assert_eq!([html.contains("data-preview=\"_item-"), html.contains("Task.")], [is_previewed; 2], "{html}");
+        assert_lacks(html, &["Key."]);
+    }
+}
+
+#[test]
+fn only_a_page_with_blocks_or_a_handout_links_their_styles() {
+    let pages = [("a.md", "# A\n"), ("b.md", "---\nhandout: true\n---\n# B\n"), ("c.md", "---\nhandout: c.pdf\n---\n# C\n")];
+    let site = course("", &pages);
+    let is_linked = |page: &str| file_text(&site, &format!("{page}/index.html")).contains("assets/textbook-");
+    assert_eq!(["a", "b", "c"].map(is_linked), [false, true, false]);
+    assert!(!course("", &pages[..1]).output.files.keys().any(|name| name.starts_with("assets/textbook-")));
+}
+
+#[test]
+fn an_incremental_build_equals_a_cold_one_after_random_edits() {
+    let project = Project::of(&[("site.toml", CHAPTERS), ("content/index.md", "# Course\n")]);
+    let mut builder = Builder::default();
+    let mut rng = TestRng::from_seed(RngAlgorithm::ChaCha, &[7; 32]);
+    for step in 0..16 {
+        let mut label = || format!("def-{}", rng.random_range(0..5));
+        let body = format!("::: {{#{}}}\nStep {step}, by @{}.\n:::\n\nSee @{}.\n", label(), label(), label());
+        let body = if rng.random_bool(0.5) { format!(":::: solution\n{body}::::\n") } else { body };
+        let header = ["", "order: 1\n", "publishDate: 2999-01-01\n", "solutions: 2999-01-01\n"][rng.random_range(0..4)];
+        let name = rng.random_range('a'..='d');
+        project.write(&format!("content/{name}.md"), &format!("---\ntitle: Page {name}\n{header}---\n\n{body}"));
+
+        let warm = builder.generate(&project.options(), &Silent).unwrap();
+        assert!(warm.output == project.generate().output, "step {step}");
+    }
+}
