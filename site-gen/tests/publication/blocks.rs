@@ -144,6 +144,11 @@ fn a_native_site_asks_about_every_syntax() {
 }
 
 #[test]
+fn the_name_of_an_html_element_is_not_the_name_of_a_block() {
+    assert!(native("", "::: output\n42\n:::", &[]).0.report.failed(false));
+}
+
+#[test]
 fn known_and_nameless_blocks_never_stop_the_build() {
     let names = [
         "definition",

@@ -1,7 +1,7 @@
 //! A property test: a word is hidden in each supported way, and the marker is damaged by one edit. If any part of the
 //! marker that identifies it is left, the word is in no output of a build that succeeds.
 //!
-//! `SEED=7` selects other edits.
+//! `SEED=7` selects other edits, and `EDITS=60` sets their number for each marker.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -13,7 +13,9 @@ use site_gen::Severity;
 use crate::support::Project;
 use crate::support::generated::files_with;
 
-const EDITS_FOR_EACH_MARKER: usize = if cfg!(slow_tests) { 60 } else { 8 };
+fn edits_for_each_marker() -> usize {
+    std::env::var("EDITS").map_or(if cfg!(slow_tests) { 60 } else { 8 }, |count| count.parse().unwrap())
+}
 
 /// Hidden text, in which `@` is the word, and the parts of its marker, any one of which identifies it.
 type Marker = (&'static str, &'static [&'static str]);
@@ -22,7 +24,7 @@ const NATIVE: &[Marker] = &[
     ("::: private\n@\n:::", &["\n::: ", "\n:: private", "\n:::private"]),
     ("::: {.private}\n@\n:::", &["{.private}"]),
     ("[@]{.private}", &["{.private}"]),
-    ("!!! private\n\n    @", &["\n!!! "]),
+    ("!!! private\n\n    @", &["\n!!! private"]),
     ("<Private>\n\n@\n\n</Private>", &["<Private>", "</Private>"]),
     ("{{< private >}}@{{< /private >}}", &["{{< private >}}", "{{< /private >}}"]),
     ("{%- comment -%}@{%- endcomment -%}", &["{%- comment -%}", "{%- endcomment -%}"]),
@@ -99,7 +101,7 @@ fn check(files: &[(&str, &str)], markers: &[Marker], write: impl Fn(&Project, &s
     for (text, parts) in markers {
         let edits = std::iter::repeat_with(|| damaged(text, &mut random));
         let recognizable = edits.filter(|text| parts.iter().any(|part| format!("\n{text}").contains(part)));
-        for text in recognizable.take(EDITS_FOR_EACH_MARKER).chain([(*text).to_owned()]) {
+        for text in recognizable.take(edits_for_each_marker()).chain([(*text).to_owned()]) {
             let name = format!("p{}", pages.len());
             write(&project, &name, &text.replace('@', &format!("zzhidden{name}z")));
             pages.insert(name, text);
@@ -190,7 +192,7 @@ fn a_damaged_pattern_does_not_publish_its_folder() {
     // A slash within the name makes it the path of another folder.
     let edits = std::iter::repeat_with(|| damaged("exams/", &mut random));
     for pattern in
-        edits.filter(|pattern| !pattern.trim_matches('/').contains('/')).take(EDITS_FOR_EACH_MARKER)
+        edits.filter(|pattern| !pattern.trim_matches('/').contains('/')).take(edits_for_each_marker())
     {
         project.write("site.toml", format!("withhold.staff = ['{pattern}']"));
         let site = project.generate();

@@ -17,7 +17,7 @@ const PRIVATE: &str = "private";
 const TEACHER_ONLY: &str = "teacheronly";
 
 /// The text before the name of a block that may be unknown.
-const OPENERS: [&str; 10] = [":::", "!!!", "???", "///", "[!", "```{", "~~~{", "admonish", "{{", "</"];
+const OPENERS: [&str; 9] = [":::", "!!!", "???", "///", "[!", "```{", "~~~{", "admonish", "{{"];
 
 /// The number of bytes after an opener that are searched for a name or a class.
 const HEADER_MAX: usize = 200;
@@ -121,8 +121,7 @@ impl BlockRules<'_> {
                 || private_names::has_block(&key)
                 || self.names.unloaded.contains(&key)
         };
-        let is_unknown =
-            |name: &str| !name.is_empty() && !known_names::is_element(name) && !known_names::contains(name);
+        let is_unknown = |name: &str| !name.is_empty() && !known_names::contains(name);
         let has_special_word = |header: &str| {
             let line = header.lines().next().unwrap_or_default();
             line.contains("#sol-")
@@ -130,6 +129,7 @@ impl BlockRules<'_> {
         };
 
         OPENERS.into_iter().flat_map(after).map(name).any(|name| is_unknown(name) || is_special(name))
+            || after("</").map(name).any(|name| !known_names::is_element(name) && is_unknown(name))
             || ["<", "{%", "\n::"].into_iter().flat_map(after).map(name).any(is_special)
             || roles(text).any(|(_, name)| is_special(name))
             || after(":::").any(|header| header.trim_start_matches([':', ' ']).starts_with('{'))
