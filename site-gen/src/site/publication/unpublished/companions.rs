@@ -12,6 +12,9 @@ use crate::site::publication::notes::file_list;
 use crate::site::publication::undecided::{LIST_PAGES, Undecided};
 use crate::site::{Page, Site, join};
 
+const SCHEDULE_PAGES: &str =
+    "to publish such a page later instead, give it a `publishDate` and `draft: false`";
+
 impl Site {
     /// Asks about each withheld page's companions. Another generator publishes the pages below an index regardless.
     pub(in crate::site) fn undecided_companions(&self, config: &Config) -> Vec<Undecided> {
@@ -53,7 +56,9 @@ impl Site {
 
         let message =
             format!("this index is not published, but other pages in `{folder}` are: {}", file_list(&files));
-        Some(undecided(draft.as_str(), message, &files))
+        let item = undecided(draft.as_str(), message, &files);
+        let is_scheduled = self.publication.selection.verdicts.get(draft).is_some_and(Verdict::is_scheduled);
+        Some(if is_scheduled { Undecided { advice: SCHEDULE_PAGES, ..item } } else { item })
     }
 
     fn translations_of_withheld_pages(&self, config: &Config) -> Vec<Undecided> {
