@@ -80,8 +80,9 @@ class Completion {
    * Returns whether the list handled a key press.
    * @param {KeyboardEvent} event
    */
-  handleKey({ key, shiftKey, ctrlKey, metaKey, isComposing }) {
-    if (this.element.hidden || isComposing) return false;
+  handleKey({ key, shiftKey, ctrlKey, metaKey, isComposing, keyCode }) {
+    // Safari ends a composition before the Enter that confirms it, which has only the code 229.
+    if (this.element.hidden || isComposing || keyCode === 229) return false;
     const isPlain = !shiftKey && !ctrlKey && !metaKey;
     const move = { ArrowDown: 1, ArrowUp: -1 }[key];
     if (isPlain && move) this.#select(this.#selected + move);

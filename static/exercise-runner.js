@@ -98,6 +98,8 @@ class Runner {
   #task = null;
   /** The code of the run on the stage. */
   #stagedCode = "";
+  /** The run of a verdict from an earlier visit, which is not on the stage. */
+  #restoredRun = "";
   #message = Object.assign(create("p", "exercise-message"), { role: "status" });
   #bar = Object.assign(create("progress", ""), { ariaLabel: translate("Progress of the check") });
   #count = create("span", "");
@@ -147,11 +149,12 @@ class Runner {
   }
 
   /**
-   * The run on the stage, if it belongs to `code`.
+   * The run of the verdict, if it belongs to `code`.
    * @param {string} code
    */
   runOf(code) {
-    return code === this.#stagedCode && !this.#viewer.element.hidden ? (this.#session?.currentRun() ?? "") : "";
+    if (code !== this.#stagedCode) return "";
+    return this.#viewer.element.hidden ? this.#restoredRun : (this.#session?.currentRun() ?? "");
   }
 
   /** @param {string} code */
@@ -188,6 +191,7 @@ class Runner {
   restore(code, outcome) {
     const { run, status } = outcome;
     this.#stagedCode = code;
+    this.#restoredRun = run ?? "";
     this.#present(outcome);
     if (run && status !== "passed") this.#verdict.append(createButton("timeline", "Show the timeline", () => this.#replayStaged(run)));
   }
@@ -278,6 +282,7 @@ class Runner {
     /** @type {RunResult} */
     let outcome = { status: "stopped", message: "" };
     let report;
+    this.#restoredRun = "";
     this.#viewer.close();
     // The results of a check still hold after a run of the same code.
     if (code !== this.#stagedCode) this.tests.reset();

@@ -4,15 +4,17 @@
 (() => {
   const word = bookSay;
   const all = (selector, root = document) => [...root.querySelectorAll(selector)];
-  const { book } = document.documentElement.dataset;
+  const { book, ownKey } = document.documentElement.dataset;
   const { page: here } = document.body.dataset;
   const { load, save, pageRecord, locateSlot } = bookProgress;
   const scriptUrl = document.currentScript.src;
 
   const said = document.getElementById('_said');
+  let saying;
   const say = (text) => {
     said.textContent = '';
-    setTimeout(() => (said.textContent = text), 50);
+    clearTimeout(saying);
+    saying = setTimeout(() => (said.textContent = text), 50);
   };
   const make = (name, className, text = '') => Object.assign(document.createElement(name), { className, textContent: text });
   const button = (className, text, act) => {
@@ -39,15 +41,21 @@
   };
   // The index lists each module's questions and missions.
   const still = document.getElementById('_still');
+  const panel = document.getElementById('_reader');
   const hasBegun = (data, address) =>
     page(data, address).done ||
     entries(page(data, address).marks).length > 0 ||
     all('#_still li').some((item) => item.dataset.page === address && (data.missions[item.dataset.demo] || markOf(data, item)));
-  // Another tab may have written since, so every change starts from what is stored now.
-  const change = (edit) => {
+  const warning = make('p', 'outcome', word('This browser can’t store your progress, so it is lost when you leave this page.'));
+  // Another tab may have written since, so every change starts from what is stored now. A warning goes after `place`.
+  const change = (place, edit) => {
     const data = load();
     edit(pageRecord(data, here), data);
-    save(data);
+    if (save(data)) warning.remove();
+    else {
+      place.after(warning);
+      say(warning.textContent);
+    }
     show(data);
   };
 
@@ -56,6 +64,7 @@
   const nav = document.getElementById('_nav');
   const links = new Map(all('a[data-page]', nav ?? undefined).map((link) => [link.dataset.page, link]));
   const titles = new Map([...links].map(([address, link]) => [address, link.textContent.trim()]));
+  bookProgress.titles = titles;
   const cards = all('.module-card[data-page]');
   const listedLinks = all('.prose :is(td, li) > a:not(nav a, [data-page])');
   // Paths are compared without the suffix that depends on the site's URL style.
@@ -79,36 +88,6 @@
       card.classList.toggle('done', done);
       mark(card, done ? word('Done') : begun && word('Started'), done ? 'is-done' : 'is-begun');
     }
-  };
-
-  // ---- index: how far, and where to go on
-
-  const panel = document.getElementById('_reader');
-  const showPanel = (data) => {
-    if (!panel) return;
-    const below = all('a[data-kind="module"]', links.get(here)?.closest('li'));
-    const modules = (cards.length ? cards : below).map((element) => element.dataset.page).filter((address) => address !== here);
-    const done = modules.filter((address) => page(data, address).done).length;
-    const bar = panel.querySelector('progress');
-    bar.max = modules.length || 1;
-    bar.value = done;
-    panel.querySelector('.how-far').textContent = word('{done} of {count} module done|{done} of {count} modules done', { done, count: modules.length });
-
-    let { page: target, id, text } = data.last ?? {};
-    let label = word('Continue where you left off');
-    if (!modules.includes(target) || page(data, target).done) {
-      const rest = [...modules.slice(modules.indexOf(target) + 1), ...modules];
-      target = rest.find((address) => !page(data, address).done);
-      [id, text, label] = ['', '', word(done ? 'Next' : 'Start with')];
-    }
-    const link = links.get(target);
-    const go = panel.querySelector('a');
-    go.hidden = !link;
-    if (link) {
-      go.href = link.getAttribute('href') + (id && `#${encodeURIComponent(id)}`);
-      go.replaceChildren(make('span', 'label', label), make('span', 'where', titles.get(target)), make('span', 'at', text));
-    }
-    document.documentElement.toggleAttribute('data-reader', Boolean(modules.length && (data.last || done)));
   };
 
   // ---- graded questions: the build puts the correct choices, or the accepted range, on the answer's <details>
@@ -172,11 +151,13 @@
   };
 
   // Returns the value of a reader's text, or NaN. Only a number such as 1,250 depends on the page's separator of thousands.
-  const valueOf = (typed, { unit = '', group = ',' }) => {
+  // Without a unit, the number may be followed by a noun that the question uses, as in “4 replicas”.
+  const valueOf = (typed, { unit = '', group = ',' }, question) => {
     const text = typed.normalize('NFKC').replace(/[−–]/g, '-').replace(/(?<=\d)[\s'’_](?=\d{3})|^\s*[~≈]|\p{Sc}/gu, '').trim();
     const [, sign, digits, exponent = '', divisor = 1, suffix] = /^([-+]?)\s*([\d.,]*\d)\.?(e[-+]?\d+)?(?:\s*[/⁄]\s*(\d+))?\s*(\D*\d?)$/i.exec(text) ?? [];
     const singular = (name) => name.normalize('NFKC').toLowerCase().replace(/(?<=\p{L}{3})s$/u, '');
-    if (!digits || (suffix && singular(suffix) !== singular(unit))) return NaN;
+    const isNoun = !unit && /^([\p{L}\p{M} -]{3,}|\p{Lo}+)$/u.test(suffix) && singular(question).includes(singular(suffix ?? ''));
+    if (!digits || (suffix && !isNoun && singular(suffix) !== singular(unit))) return NaN;
     const forms = [
       /^(?:[1-9]\d{0,2}(?:,\d{2,3})*,\d{3}|\d*)(?:\.\d+)?$/.test(digits) && digits.replaceAll(',', ''),
       /^(?:[1-9]\d{0,2}(?:\.\d{3})+|\d*)(?:,\d+)?$/.test(digits) && digits.replaceAll('.', '').replace(',', '.'),
@@ -185,7 +166,7 @@
     return Number(sign + forms.find(Boolean) + exponent) / divisor;
   };
 
-  const addField = (answer, report) => {
+  const addField = (question, answer, report) => {
     const { min, max, unit } = answer.dataset;
     const form = make('form', 'guess');
     const ariaLabel = word('Your answer') + (unit ? ` (${unit})` : '');
@@ -194,7 +175,7 @@
     form.append(field, ...(unit ? [make('span', 'unit', unit)] : []), make('button', 'quiet', word('Check')));
     form.addEventListener('submit', (event) => {
       event.preventDefault();
-      const value = valueOf(field.value, answer.dataset);
+      const value = valueOf(field.value, answer.dataset, `${question.textContent}.`);
       if (!Number.isFinite(value)) report(null, [unit ? word('Enter a number in {unit}.', { unit }) : word('Enter a number.')], false);
       else if (value >= Number(min) && value <= Number(max)) report(true, [], true);
       else report(false, [word(value < Number(min) ? 'Too low.' : 'Too high.')], true);
@@ -203,37 +184,47 @@
     return form;
   };
 
-  // Adds a question's controls, and returns a function that resets them.
+  // Adds a question's controls. Its only state is the stored mark, which goes from none to `seen`, and from either to `right` or `wrong`.
   const addGrading = (question, answer) => {
     const outcome = make('p', 'outcome');
-    outcome.role = 'status';
-    // Only the first complete attempt is saved.
-    let isTried = false;
     // Seeing an answer that the author left open is not peeking.
     const isClosed = !answer.open;
-    let wasOpened = false;
-    answer.addEventListener('toggle', () => (wasOpened ||= answer.open));
-    const record = (data, isRight) => {
-      // A right choice after a look at the answer earns nothing, and loses nothing.
-      const hasPeeked = isClosed && (wasOpened || answer.open);
-      setMark(data, question, isRight && (!hasPeeked || markOf(data, question) === 'right') ? 'right' : 'wrong');
-    };
+    // The mark that the feedback on the card belongs to.
+    let shown;
+    const store = (mark) => change(outcome, (_, data) => setMark(data, question, (shown = mark)));
+    // Printing and searching open the answer too, but without a click.
+    answer.addEventListener('click', () => isClosed && !answer.open && !markOf(load(), question) && store('seen'));
     const report = (isRight, why, isComplete) => {
-      outcome.dataset.mark = isRight === null ? '' : isRight ? 'right' : 'wrong';
-      outcome.replaceChildren(...why);
+      const former = markOf(load(), question);
+      if (isComplete) store(choices[former] ? former : isRight && !former ? 'right' : 'wrong');
       // An answer that can't be read is neither right nor wrong.
-      if (isRight !== null) outcome.prepend(make('strong', '', word(isRight ? 'Correct.' : 'Not quite.')), ' ');
-      if (isComplete && !isTried) change((_, data) => record(data, isRight));
-      isTried ||= isComplete;
+      const verdict = isRight === null ? '' : isRight ? 'right' : 'wrong';
+      const excuse = former === 'seen' ? 'It doesn’t count, because you opened the answer first.' : 'Only your first attempt counts.';
+      outcome.dataset.mark = verdict;
+      outcome.replaceChildren(...why, isComplete && verdict !== shown ? make('em', '', ` ${word(excuse)}`) : '');
+      if (verdict) outcome.prepend(make('strong', '', word(isRight ? 'Correct.' : 'Not quite.')), ' ');
+      // If the outcome were a live region, screen readers would repeat each of its elements.
+      say(`${outcome.textContent} ${warning.isConnected ? warning.textContent : ''}`);
     };
-    const controls = answer.dataset.correct ? addChoices(question, answer, report) : addField(answer, report);
-    controls.after(outcome);
-    return () => {
-      isTried = wasOpened = false;
+    const controls = (answer.dataset.correct ? addChoices : addField)(question, answer, report);
+    const reset = () => {
       outcome.replaceChildren();
       controls.reset?.();
       for (const pick of all('.pick', controls)) delete pick.dataset.mark;
     };
+    const retry = button('quiet retry', word('Try again'), () => {
+      change(outcome, (_, data) => setMark(data, question));
+      controls.querySelector('input, button').focus();
+    });
+    controls.after(outcome, retry);
+    const follow = (mark) => {
+      retry.hidden = mark !== 'wrong';
+      if (mark === shown) return;
+      shown = mark;
+      reset();
+      if (!mark && isClosed) answer.open = false;
+    };
+    return { reset, follow };
   };
 
   // ---- quiz: the reader opens the answer and says how it went
@@ -242,17 +233,17 @@
   const isOwn = (element) => !element.closest('.whole-page');
   const questions = all('.question[data-question]').filter(isOwn).filter((question) => question.querySelector('details'));
   const choices = { right: word('I got it right'), wrong: word('I got it wrong') };
-  const resets = new Map();
+  const graded = new Map();
   for (const question of questions) {
     if (answerOf(question).matches('[data-correct], [data-min]')) {
-      resets.set(question, addGrading(question, answerOf(question)));
+      graded.set(question, addGrading(question, answerOf(question)));
       continue;
     }
     const group = make('div', 'marks');
     group.role = 'group';
     group.ariaLabel = word('How did you do?');
     for (const [value, text] of Object.entries(choices)) {
-      const press = () => change((_, data) => setMark(data, question, markOf(data, question) === value ? undefined : value));
+      const press = () => change(group, (_, data) => setMark(data, question, markOf(data, question) === value ? undefined : value));
       const choice = button(`choice ${value}`, text, press);
       choice.dataset.value = value;
       group.append(choice);
@@ -268,10 +259,10 @@
     pips.ariaHidden = 'true';
     pips.append(...own.map(() => make('span', 'pip')));
     const again = button('quiet again', word('Start over'), () => {
-      change((_, data) => own.forEach((question) => setMark(data, question)));
+      change(box, (_, data) => own.forEach((question) => setMark(data, question)));
       for (const question of own) {
         answerOf(question).open = false;
-        resets.get(question)?.();
+        graded.get(question)?.reset();
       }
       own[0].querySelector('summary').focus();
     });
@@ -284,16 +275,17 @@
   const showQuiz = (data) => {
     for (const question of questions) {
       const value = markOf(data, question);
+      graded.get(question)?.follow(value);
       question.dataset.mark = value ?? '';
       for (const choice of all('.choice', question)) choice.ariaPressed = String(choice.dataset.value === value);
-      mark(answerOf(question).querySelector('summary') ?? answerOf(question), value && ` ${word(value === 'right' ? 'Right' : 'Wrong')}`, value);
+      mark(answerOf(question).querySelector('summary') ?? answerOf(question), value && ` ${word({ right: 'Right', wrong: 'Wrong', seen: 'Seen' }[value])}`, value);
     }
     for (const { own, score, pips, again } of quizzes) {
       const values = own.map((question) => markOf(data, question));
       const right = values.filter((value) => value === 'right').length;
-      const open = values.filter((value) => !value).length;
-      const begun = open < own.length;
-      const texts = begun || own.some((question) => resets.has(question))
+      const open = values.filter((value) => !choices[value]).length;
+      const begun = values.some(Boolean);
+      const texts = begun || own.some((question) => graded.has(question))
         ? open ? '{right} of {count} right, {open} to go' : '{right} of {count} right'
         : '{count} question: think first, then open the answer and grade yourself.|{count} questions: think first, then open each answer and grade yourself.';
       const text = word(texts, { right, open, count: own.length });
@@ -318,7 +310,7 @@
     return { own, bar, words };
   });
   for (const box of tasks) {
-    box.addEventListener('change', () => change(({ tasks: kept }, data) => (kept[slotOf(data, box.id)] = box.checked)));
+    box.addEventListener('change', () => change(box.closest('ul, ol') ?? box, ({ tasks: kept }, data) => (kept[slotOf(data, box.id)] = box.checked)));
   }
   const showTasks = (data) => {
     for (const box of tasks) box.checked = page(data).tasks[slotOf(data, box.id)] ?? given.get(box);
@@ -334,8 +326,8 @@
   const showMissions = ({ missions }) => {
     for (const { dataset } of all('figure[data-demo]:not([data-live])')) dataset.solved = missions[dataset.demo] ?? '';
   };
-  document.addEventListener('solved', ({ target: { dataset } }) =>
-    change((_, { missions }) => (missions[dataset.demo] = both(missions[dataset.demo], dataset.solved))),
+  document.addEventListener('solved', ({ target, target: { dataset } }) =>
+    change(target, (_, { missions }) => (missions[dataset.demo] = both(missions[dataset.demo], dataset.solved))),
   );
 
   // ---- the end of a module
@@ -347,7 +339,7 @@
     const { done } = page(data);
     const last = quizzes.flatMap(({ own }) => own);
     const right = last.filter((question) => markOf(data, question) === 'right').length;
-    const complete = last.length > 0 && last.every((question) => markOf(data, question));
+    const complete = last.length > 0 && last.every((question) => choices[markOf(data, question)]);
     const score = complete ? `${word('{right} of {count} question right.|{right} of {count} questions right.', { right, count: last.length })} ` : '';
     const [text, press] = finish.children;
     finish.hidden = false;
@@ -358,7 +350,7 @@
   };
   if (finish) {
     finish.querySelector('button').addEventListener('click', () => {
-      change((kept) => {
+      change(finish, (kept) => {
         kept.done = !kept.done;
         say(word(kept.done ? 'Module marked as done' : 'Module marked as not done'));
       });
@@ -387,7 +379,7 @@
     if (data.last?.page !== here) save({ ...data, last: { page: here, id: '', text: '' } });
   }
 
-  // ---- what is rarely needed: following the author's edits, the index's review list, and saving, loading and clearing
+  // ---- what is rarely needed: following the author's edits, the index's panel, and saving, loading and clearing
 
   // The build replaces the name with that of the published file.
   let extras;
@@ -421,25 +413,31 @@
 
   const show = (data) => {
     showTicks(data);
-    showPanel(data);
     showQuiz(data);
     showTasks(data);
     showFinish(data);
     showMissions(data);
+    if (panel) bookProgress.showPanel?.(panel, data, links, cards);
     if (still) bookProgress.showReview?.(still, data, markOf, hasBegun);
   };
   // The fingerprints are stored at once, because the author's next edit starts from this version.
   const start = () => {
     const data = load();
     show(data);
+    // `edits.js` needs the former titles.
+    if (!data.isOutdated) for (const [address, record] of entries(data.pages)) if (record.current) record.title = titles.get(address);
     if (entries(bookProgress.format(data).fingerprints).length) save(data);
-    return data.isOutdated || (still && data.hasBegun);
+    return data.isOutdated || ((panel ?? still) && data.hasBegun);
   };
-  // A new title adopts the progress of the last one that this URL had.
-  const former = bookProgress.readKey(`books:${root}`)?.[0];
+  // A new title adopts the progress of the last one that this URL had. A new `progress_key` is a new course.
+  const former = !ownKey && bookProgress.readKey(`books:${root}`)?.[0];
   if (!former && all('#_reader, #_finish, [data-progress-page], [data-backup], [data-demo]').length) bookProgress.write({ books: [book] }, root);
   if (start() || (former && former !== book)) loadExtras().then(() => bookProgress.adopt(root)).then(start);
-  addEventListener('storage', ({ key }) => (key?.endsWith(`:${book}`) ?? true) && show(load()));
+  const refresh = (hasChangedElsewhere) => {
+    show(load(hasChangedElsewhere));
+    if (panel) loadExtras().then(() => show(load()));
+  };
+  addEventListener('storage', ({ key }) => (key?.endsWith(`:${book}`) ?? true) && refresh(true));
   addEventListener('exercise-solved', () => show(load()));
-  addEventListener('pageshow', (event) => event.persisted && show(load()));
+  addEventListener('pageshow', (event) => event.persisted && refresh());
 })();

@@ -9,6 +9,7 @@
   const BLOCK = 'h1, h2, h3, h4, h5, h6, p, li, tr, dt, dd, pre, summary, div, main';
   const SEPARATOR = '\n';
   const HOLD_FRAMES = 15;
+  const BAR_GAP = 8;
   const main = document.querySelector('main');
   let bar = null;
   let marks = [];
@@ -200,7 +201,20 @@
       button(bookSay('Clear highlights'), 'M6 6l12 12M18 6L6 18', forget),
     );
     document.body.append(bar);
+    avoidControls();
   };
+
+  // Lifts the bar above an exercise's buttons, which on a phone are often at the bottom of the window.
+  const avoidControls = () => {
+    if (!bar) return;
+    bar.style.translate = '';
+    const { top, bottom, left, right } = bar.getBoundingClientRect();
+    const rows = [...main.querySelectorAll('.exercise-actions, .exercise-stepper')].map((row) => row.getBoundingClientRect());
+    const covered = rows.find((row) => row.top < bottom && row.bottom > top && row.left < right && row.right > left);
+    if (covered) bar.style.translate = `0 ${covered.top - bottom - BAR_GAP}px`;
+  };
+  addEventListener('scroll', avoidControls, { passive: true });
+  new ResizeObserver(avoidControls).observe(main);
 
   addEventListener('keydown', (event) => {
     if (event.key !== 'Escape' || event.defaultPrevented || !bar) return;

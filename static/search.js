@@ -307,6 +307,8 @@
   };
 
   dialog.addEventListener('keydown', (event) => {
+    // Safari ends a composition before the Enter that confirms it, which has only this code.
+    if (event.keyCode === 229) return;
     // The checkbox has no use for these keys either.
     if (!event.target.matches('input') || event.isComposing || event.altKey || list.childElementCount === 0) return;
     const option = list.children[chosen];

@@ -237,7 +237,7 @@ globalThis.bookSay = (english, values = {}) => {
 
   // Left and right turn the page, unless they mean something where the reader is.
   // Who has clicked into a demo or an answer is still there, though a drawing or a text takes no focus.
-  const OWN_KEYS = 'input, textarea, select, details, dialog, video, audio, [contenteditable], .demo, .exercise, [tabindex="0"], :popover-open';
+  const OWN_KEYS = 'input, textarea, select, details, dialog, video, audio, [contenteditable], .demo, .exercise, .question, [tabindex="0"], :popover-open';
   let clicked = null;
   addEventListener('pointerdown', (event) => (clicked = event.target));
   addEventListener('keydown', (event) => {

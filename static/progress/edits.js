@@ -7,13 +7,16 @@ const { outlines, pageRecord, locateSlot, newSlot } = bookProgress;
 /** @param {string} slot */
 const isIdSlot = (slot) => slot.startsWith("#");
 
+/** The values of a slot, from the worst to the best. @type {SlotValue[]} */
+const RANKING = [undefined, false, true, "seen", "wrong", "right"];
+
 /**
  * Stores a value, unless the slot has a better one.
  * @param {[Record<string, SlotValue>, string]} location
  * @param {SlotValue} value
  */
 function keepBetter([values, key], value) {
-  if (value !== undefined && values[key] !== "right" && values[key] !== true) values[key] = value;
+  if (RANKING.indexOf(value) > RANKING.indexOf(values[key])) values[key] = value;
 }
 
 /** @param {PageRecord} page */
@@ -45,6 +48,7 @@ function moveToId(data, page, slot, idSlot) {
 function assignSlots(data, page, items, suggest) {
   const isFirstVisit = !hasFingerprints(page);
   const slots = pairItems(items, page.slots);
+  const taken = new Set(slots.values());
   for (const [fingerprint, name] of Object.entries(items)) {
     let slot = slots.get(name);
     if (isIdSlot(name) && slot && !isIdSlot(slot)) moveToId(data, page, slot, name);
@@ -53,7 +57,8 @@ function assignSlots(data, page, items, suggest) {
     const own = newSlot(name, fingerprint);
     // The reader may have answered before this script arrived.
     if (!page.slots[fingerprint] && (own in page.marks || own in page.tasks)) slot = own;
-    slot ??= [suggest?.(name), own].find((free) => free && ![...slots.values()].includes(free)) || `${own}-2`;
+    slot ??= [suggest?.(name), own].find((free) => free && !taken.has(free)) || `${own}-2`;
+    taken.add(slot);
     slots.set(name, (page.slots[fingerprint] = slot));
   }
   return slots;
@@ -128,11 +133,10 @@ function followRenames(data, key, aliases) {
 }
 
 /**
- * Whether a slot belongs to an item that the page still has.
+ * Returns the slots of the items that a page still has.
  * @param {PageRecord} page
- * @param {string} slot
  */
-const isInUse = (page, slot) => [...(page.current?.values() ?? [])].includes(slot);
+const slotsInUse = (page) => new Set(page.current?.values());
 
 /** The entries of `copied` for a finished module that has left its URL, before and after its new page is found. */
 const [DONE_PENDING, DONE_MOVED] = ["done=pending", "done=moved"];
@@ -144,14 +148,31 @@ const [DONE_PENDING, DONE_MOVED] = ["done=pending", "done=moved"];
 const originalSlots = (page) => new Set(Object.values(page.slots).filter((slot) => isIdSlot(slot) || slot.split("-").length === 2));
 
 /**
- * Stops showing a page as done if all of its items have moved away, because its URL then has another module.
- * @param {PageRecord} page a page that `moved_from` names
+ * Whether a page has none of the items that it had when the reader began it.
+ * @param {PageRecord} page
+ */
+function isReplaced(page) {
+  const [originals, inUse] = [[...originalSlots(page)], slotsInUse(page)];
+  return originals.length > 0 && originals.every((slot) => !inUse.has(slot));
+}
+
+/**
+ * Undoes `withholdDone` if the module is back at its URL.
+ * @param {PageRecord} page
+ */
+function restoreDone(page) {
+  if (!page.copied.includes(DONE_PENDING) || isReplaced(page)) return;
+  page.copied = page.copied.filter((entry) => entry !== DONE_PENDING);
+  page.done = true;
+}
+
+/**
+ * Stops showing a page as done if all of its items are gone, because its URL then has another module.
+ * @param {PageRecord} page
  */
 function withholdDone(page) {
-  const originals = [...originalSlots(page)];
-  const isReplaced = originals.length > 0 && originals.every((slot) => !isInUse(page, slot));
   const isSettled = page.copied.includes(DONE_PENDING) || page.copied.includes(DONE_MOVED);
-  if (!isReplaced || isSettled) return;
+  if (isSettled || !isReplaced(page)) return;
   // This is recorded for an unfinished module too, because a later Done belongs to the new one.
   page.copied.push(page.done ? DONE_PENDING : DONE_MOVED);
   page.done = false;
@@ -164,8 +185,9 @@ function withholdDone(page) {
  * @param {PageRecord} page
  */
 function followMoves(data, source, page) {
-  const items = Object.entries(page.slots).filter(([, slot]) => isInUse(page, slot));
-  const gone = Object.entries(source.slots).filter(([, slot]) => !isInUse(source, slot));
+  const [here, stayed] = [page, source].map(slotsInUse);
+  const items = Object.entries(page.slots).filter(([, slot]) => here.has(slot));
+  const gone = Object.entries(source.slots).filter(([, slot]) => !stayed.has(slot));
   const moved = pairItems(Object.fromEntries(items), Object.fromEntries(gone));
   for (const [slot, former] of moved) {
     const [values, key] = locateSlot(data, source, former);
@@ -196,6 +218,9 @@ function followEdits(data) {
     const slots = assignSlots(data, page, items);
     const counterpart = (/** @type {string} */ name) => (hasOnlyPositions ? name : !unaligned.includes(name) && slots.get(name));
     page.current = translated ? assignSlots(data, page, translated, counterpart) : slots;
+    restoreDone(page);
+    // A module that keeps its title is the same module, even if all of its items were rewritten.
+    if (!page.title || page.title !== bookProgress.titles.get(key)) withholdDone(page);
   }
 
   // Only a page that content has moved from has this element.
@@ -210,7 +235,7 @@ function followEdits(data) {
   for (const { dataset } of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll("[data-id][data-was]"))) {
     const [, key, slot] = /(.*)#(.*)/.exec(dataset.was ?? "") ?? [];
     const page = data.pages[key];
-    if (!page?.marks[slot] || isInUse(page, slot) || page.copied.includes(copyRecord(slot, page.marks[slot]))) continue;
+    if (!page?.marks[slot] || slotsInUse(page).has(slot) || page.copied.includes(copyRecord(slot, page.marks[slot]))) continue;
     const slotWasReused = Object.values(page.slots).includes(slot) && data.answers[dataset.id ?? ""];
     if (!slotWasReused) moveToId(data, page, slot, `#${dataset.id}`);
   }

@@ -54,14 +54,15 @@
   const summarize = (data, tools) => {
     const isBesideExercise = "backup" in tools.dataset;
     const pages = Object.values(data.pages).map(withoutCopied);
-    const count = (/** @type {"marks" | "tasks"} */ part) => pages.flatMap((page) => Object.values(page[part]).filter(Boolean)).length;
+    const count = (/** @type {Record<string, SlotValue>[]} */ parts) =>
+      parts.flatMap(Object.values).filter((value) => value && value !== "seen").length;
     const part = (/** @type {string} */ text, /** @type {number} */ count, showsZero = !isBesideExercise) =>
       count || showsZero ? [word(text, { count })] : [];
     const solved = Object.values(data.missions).join(" ").split(" ").filter(Boolean);
     return [
       ...part("{count} module done|{count} modules done", pages.filter((page) => page.done).length),
-      ...part("{count} answer|{count} answers", count("marks") + Object.keys(data.answers).length),
-      ...part("{count} task|{count} tasks", count("tasks")),
+      ...part("{count} answer|{count} answers", count([data.answers, ...pages.map((page) => page.marks)])),
+      ...part("{count} task|{count} tasks", count(pages.map((page) => page.tasks))),
       ...part("{count} mission|{count} missions", solved.length, false),
       ...part("{count} exercise|{count} exercises", Object.keys(data.exercises).length, isBesideExercise),
     ].join(", ");
@@ -191,7 +192,7 @@
   const adopt = (root) => {
     const books = booksAt(root);
     const [former] = books;
-    if (former !== book) {
+    if (former !== book && !document.documentElement.dataset.ownKey) {
       // What this or another site left under the title lives on under its next one, unless somebody has added to it since.
       const isLeftOver = store.readKey(`adopted:${book}`) === checksum(book) && !isCurrentBook(book);
       if (isLeftOver) store.save(store.parse(), true);

@@ -43,15 +43,82 @@ function isExtendedBy(words, longer) {
 }
 
 /**
- * Whether two texts differ only by typos, hyphens, and by words that were added or else removed. Replacing a word can change the
- * meaning, as from "Crash the leader" to "Crash the follower", even if the answer stays the same.
- * @param {string[]} one the parts of a fingerprint
- * @param {string[]} other
+ * @typedef {object} Wording one version of an item
+ * @property {string} name
+ * @property {string[]} hashes
+ * @property {string[]} words without fillers
  */
-function isReworded(one, other) {
-  const [words, others] = [one, other].map((parts) => parts.slice(FIRST_WORD).filter((word) => !FILLER.test(word)));
-  const isRespaced = words.length > 0 && words.join("") === others.join("");
-  return isRespaced || isExtendedBy(words, others) || isExtendedBy(others, words);
+
+/**
+ * Groups values by their keys, of which each may have several.
+ * @template Value
+ * @param {Value[]} values
+ * @param {(value: Value) => string[]} keysOf
+ */
+function indexBy(values, keysOf) {
+  /** @type {Map<string, Value[]>} */
+  const index = new Map();
+  for (const value of values) {
+    for (const key of keysOf(value)) {
+      const group = index.get(key);
+      if (!group) index.set(key, [value]);
+      else if (group.at(-1) !== value) group.push(value);
+    }
+  }
+  return index;
+}
+
+/**
+ * Pairs each of `wordings` with those of `others` that differ from it only by typos, hyphens, and added words. Replacing a word can
+ * change the meaning, as from "Crash the leader" to "Crash the follower", even if the answer stays the same.
+ * @param {Wording[]} wordings
+ * @param {Wording[]} others
+ */
+function findExtensions(wordings, others) {
+  const byLetters = indexBy(others, ({ words }) => [words.join("")]);
+  const bySpelling = indexBy(others, ({ words }) => words.flatMap(spellings));
+  const size = (/** @type {Wording[][]} */ groups) => groups.reduce((sum, group) => sum + group.length, 0);
+  return wordings.flatMap((wording) => {
+    const { words } = wording;
+    if (words.length === 0) return [];
+    // An extension has every word, so only the wordings with the rarest one need to be compared.
+    const groupsOfWords = words.map((word) => spellings(word).map((form) => bySpelling.get(form) ?? []));
+    const rarest = groupsOfWords.reduce((best, groups) => (size(groups) < size(best) ? groups : best));
+    const extensions = [...new Set(rarest.flat())].filter((other) => isExtendedBy(words, other.words));
+    return [...extensions, ...(byLetters.get(words.join("")) ?? [])].map((other) => [wording, other]);
+  });
+}
+
+/**
+ * Returns the pairs of a current and a former wording that a rule accepts.
+ * @param {Wording[]} current
+ * @param {Wording[]} former
+ * @param {number[]} rule one of `MATCHING_RULES`
+ */
+function findCandidates(current, former, rule) {
+  const keyOf = (/** @type {Wording} */ { hashes }) => [rule.map((hash) => hashes[hash]).join(" ")];
+  const formerGroups = indexBy(former, keyOf);
+  return [...indexBy(current, keyOf)].flatMap(([key, group]) => {
+    const others = formerGroups.get(key);
+    if (!others) return [];
+    if (rule.includes(TEXT)) return group.flatMap((wording) => others.map((other) => [wording, other]));
+    const shortened = findExtensions(group, others);
+    const lengthened = findExtensions(others, group).map((pair) => pair.reverse());
+    return [...shortened, ...lengthened];
+  });
+}
+
+/**
+ * @param {Items} items
+ * @param {{ has: (name: string) => boolean }} paired
+ * @returns {Wording[]}
+ */
+function unpairedWordings(items, paired) {
+  const unpaired = Object.entries(items).filter(([, name]) => !paired.has(name));
+  return unpaired.map(([fingerprint, name]) => {
+    const parts = fingerprint.split(" ");
+    return { name, hashes: parts.slice(0, FIRST_WORD), words: parts.slice(FIRST_WORD).filter((word) => !FILLER.test(word)) };
+  });
 }
 
 /**
@@ -70,17 +137,13 @@ function pairItems(items, known) {
   };
   for (const fingerprint in items) pair(items[fingerprint], known[fingerprint]);
 
-  for (const hashes of MATCHING_RULES) {
-    const candidates = [];
-    for (const [fingerprint, name] of Object.entries(items).filter(([, name]) => !pairs.has(name))) {
-      for (const [former, match] of Object.entries(known).filter(([, match]) => !taken.has(match))) {
-        const [one, other] = [fingerprint.split(" "), former.split(" ")];
-        const isEqual = hashes.every((hash) => one[hash] === other[hash]);
-        if (isEqual && (hashes.includes(TEXT) || isReworded(one, other))) candidates.push([name, match]);
-      }
-    }
-    for (const [name, match] of candidates) {
-      if (candidates.every((rival) => (rival[0] === name) === (rival[1] === match))) pair(name, match);
+  for (const rule of MATCHING_RULES) {
+    const candidates = findCandidates(unpairedWordings(items, pairs), unpairedWordings(known, taken), rule);
+    const byMatch = indexBy(candidates, ([, former]) => [former.name]);
+    for (const [name, own] of indexBy(candidates, ([current]) => [current.name])) {
+      const match = own[0][1].name;
+      const isOnlyMatch = own.every(([, former]) => former.name === match);
+      if (isOnlyMatch && byMatch.get(match)?.length === own.length) pair(name, match);
     }
   }
   return pairs;

@@ -7,7 +7,7 @@
 /* eslint no-unused-vars: ["error", { "varsIgnorePattern": "^(bookProgress)$" }] -- used by the other scripts */
 
 /**
- * @typedef {string | boolean | undefined} SlotValue `right` or `wrong`, or whether a task is ticked
+ * @typedef {string | boolean | undefined} SlotValue `right`, `wrong`, `seen` (the answer was opened before an attempt), or whether a task is ticked
  *
  * @typedef {object} PageOutline what the build says about a page, in `render/page/outlines.rs`
  * @property {string} page its key
@@ -26,6 +26,7 @@
  * @property {Items} slots the slot of each fingerprint that the reader's browser has seen
  * @property {string[]} copied the values that were copied to another page, as `SLOT=VALUE`
  * @property {string} [renamedTo] the key that the page was renamed to
+ * @property {string} [title] its title in the navigation, when the reader's browser last saw its items
  * @property {Map<string, string>} [current] the slot of each position in this version of the page; not stored
  *
  * @typedef {object} ReaderProgress
@@ -57,7 +58,7 @@ const bookProgress = (() => {
     return { __proto__: null, ...Object.fromEntries(valid) };
   };
   const text = (/** @type {unknown} */ value) => (typeof value === "string" ? value.slice(0, 1_000) : "");
-  const isMark = (/** @type {unknown} */ value) => value === "right" || value === "wrong";
+  const isMark = (/** @type {unknown} */ value) => value === "right" || value === "wrong" || value === "seen";
 
   /**
    * Reads progress in the form of a file. Storage and files can hold anything, so only known fields are accepted.
@@ -68,7 +69,7 @@ const bookProgress = (() => {
     const pages = pick({ ...file?.pages, ...file?.fingerprints }, Boolean, /\.html$/);
     for (const key in pages) {
       const { done, marks, tasks } = file.pages?.[key] ?? {};
-      const { slots, copied, renamedTo } = file.fingerprints?.[key] ?? {};
+      const { slots, copied, renamedTo, title } = file.fingerprints?.[key] ?? {};
       pages[key] = {
         done: done === true,
         marks: pick(marks, isMark),
@@ -76,6 +77,7 @@ const bookProgress = (() => {
         slots: pick(slots, (slot) => /^#?[\w-]{1,80}$/.test(text(slot)), / /),
         copied: [copied].flat().filter(text),
         renamedTo: text(renamedTo),
+        title: text(title) || undefined,
       };
     }
     const last = file?.last;
@@ -95,9 +97,10 @@ const bookProgress = (() => {
   const format = ({ pages: records, missions, last, answers, exercises }) => {
     /** @type {Record<string, object>[]} */
     const [pages, fingerprints] = [{}, {}];
-    for (const [key, { done, marks, tasks, slots, copied, renamedTo }] of entries(records)) {
+    for (const [key, { done, marks, tasks, slots, copied, renamedTo, title }] of entries(records)) {
       if (done || values({ ...marks, ...tasks }).length) pages[key] = { done, marks, tasks };
-      if (pages[key] || copied[0] || values(slots).some((slot) => answers[slot.slice(1)])) fingerprints[key] = { slots, copied, renamedTo };
+      if (pages[key] || copied[0] || values(slots).some((slot) => answers[slot.slice(1)]))
+        fingerprints[key] = { slots, copied, renamedTo, title };
     }
     return { pages, missions, last, answers, exercises, fingerprints };
   };
@@ -178,6 +181,8 @@ const bookProgress = (() => {
       const shown = entries(translated ?? items);
       page.current = new Map(shown.map(([fingerprint, name]) => [name, page.slots[fingerprint] ?? newSlot(name, fingerprint)]));
       data.isOutdated ||= new Set(shown.map(([fingerprint]) => page.slots[fingerprint]).filter(Boolean)).size < shown.length;
+      // The finished module may be back at this URL.
+      data.isOutdated ||= page.copied.includes("done=pending");
     }
     return data;
   };
@@ -197,8 +202,14 @@ const bookProgress = (() => {
     return isStored;
   };
 
-  /** @returns {ReaderProgress} */
-  const load = () => store.followEdits(memory ?? read(book));
+  /**
+   * @param {boolean} [hasChangedElsewhere] whether another tab has stored progress, which a copy in memory would overwrite
+   * @returns {ReaderProgress}
+   */
+  const load = (hasChangedElsewhere) => {
+    if (hasChangedElsewhere) memory = undefined;
+    return store.followEdits(memory ?? read(book));
+  };
 
   // `edits.js` replaces `followEdits`, and the other scripts in this folder add their functions.
   const store = {
@@ -215,6 +226,8 @@ const bookProgress = (() => {
     load,
     save,
     followEdits: findKnownSlots,
+    /** The title of each page in the navigation. @type {Map<string, string>} */
+    titles: new Map(),
   };
   return store;
 })();

@@ -116,7 +116,7 @@ fn an_inline_question_is_graded_and_offered_again_if_missed() {
             )
         };
         assert_eq!(browser.script(&guess("−4")).await, "Not quite. Too low.");
-        assert_eq!(browser.script(&guess("25")).await, "Correct. ");
+        assert_eq!(browser.script(&guess("25")).await, "Correct.  Only your first attempt counts.");
         browser.click("#_ask-1 li:nth-child(2) .pick").await;
 
         browser.open(&format!("{}index.html", server.url())).await;

@@ -44,11 +44,11 @@ fn a_theme_with_the_released_script_grades_as_the_current_script_does() {
     ];
     let servers = [quiz(&questions, &[]), quiz(&questions, &[("static/progress.js", RELEASED_SCRIPT)])];
     in_browser(|browser| async move {
-        for server in &servers {
+        for (server, excuse) in servers.iter().zip([" Only your first attempt counts.", ""]) {
             browser.open(&server.url()).await;
             assert_eq!(browser.text(".score-text").await, "0 of 3 right, 3 to go");
             assert_eq!(pick(&browser, 1, 1).await.trim(), "Not quite. x is lost.");
-            assert_eq!(pick(&browser, 1, 2).await.trim(), "Correct. It is saved.");
+            assert_eq!(pick(&browser, 1, 2).await.trim(), format!("Correct. It is saved.{excuse}"));
             assert_eq!(pick(&browser, 2, 2).await.trim(), "Correct.");
             assert_eq!(enter(&browser, 3, "66").await, "Correct.");
             browser.reload().await;
@@ -75,7 +75,8 @@ fn readers_may_type_a_number_in_any_usual_form() {
             (3, "75,000", "Not quite. Too high."),
         ] {
             for form in forms.split('|') {
-                assert_eq!(enter(&browser, question, form).await, outcome, "{form}");
+                let feedback = enter(&browser, question, form).await;
+                assert_eq!(feedback.trim_suffix(" Only your first attempt counts."), outcome, "{form}");
             }
         }
         assert_eq!(browser.script(MARKS).await, json!(["right", "right", "right"]));

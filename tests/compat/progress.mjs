@@ -36,6 +36,7 @@ function open(storage) {
       addEventListener() {},
       querySelectorAll: (/** @type {string} */ selector) => (selector.startsWith("figure[data-demo]") ? figures : []),
       getElementById: () => null,
+      createElement: () => ({}),
     },
   };
   return { store: runInNewContext(`${script}\nbookProgress`, page), figures };

@@ -2,8 +2,9 @@
 // Usage: SITE=dist node --test tests/exercises/explanations.test.mjs
 
 import assert from "node:assert/strict";
+import { join } from "node:path";
 import { test } from "node:test";
-import { loadRuntime } from "./runtime.mjs";
+import { loadRuntime, readModel } from "./runtime.mjs";
 
 const newChecker = loadRuntime(process.env.SITE ?? "dist", { engine: "native" });
 
@@ -244,4 +245,14 @@ test("a step has what its handler printed, and then what the properties printed"
 
   const long = await logsOf("safety: { P() { for (let line = 1; line < 100; line++) console.log(line); return 'it fails'; } }");
   assert.deepEqual([long[0], long[20], long.at(-1)], ["handler", "(60 lines are omitted)", "99"]);
+});
+
+test("a Set or a Map in the state is reported, instead of the error that its JSON copy causes", async () => {
+  const model = readModel(join(import.meta.dirname, "../../exercises/cart"));
+  for (const kind of ["Set", "Map"]) {
+    const checker = newChecker();
+    const code = `const init = () => new ${kind}(), items = (cart) => [...cart.keys()], add = init, remove = init, merge = init;`;
+    const { message } = checker.load(code, model) ?? (await checker.search("run"));
+    assert.match(message, new RegExp(`state.cart is a ${kind}, but only objects, arrays`));
+  }
 });

@@ -72,6 +72,13 @@ class Reader {
     await this.tab.goto(this.root + page + (page && "/"));
   }
 
+  /** Returns the same reader, in another tab. */
+  async inNewTab(page) {
+    const other = Object.assign(Object.create(this), { tab: await this.context.newPage() });
+    await other.open(page);
+    return other;
+  }
+
   /** Answers the numeric questions in order. `null` skips one. */
   async answer(...values) {
     for (const [at, value] of values.entries()) {
@@ -86,7 +93,7 @@ class Reader {
     for (const number of numbers) await this.tab.click(`#_task-${number}`);
   }
 
-  /** Opens a page, and returns a letter for each question (`r`, `w` or `-`), then for each task (`x` or `.`), then `!` if it is done. */
+  /** Opens a page, and returns a letter for each question (`r`, `w`, `s` or `-`), then for each task (`x` or `.`), then `!` if it is done. */
   async look(page = HIVES) {
     await this.open(page);
     return this.tab.evaluate(() => {
@@ -347,6 +354,7 @@ for (const [name, files] of Object.entries({ "this version": {}, "0.10": RELEASE
 
     // The older script writes last.
     await reader.open(`v1/${HIVES}`);
+    if (files !== RELEASED) await reader.tab.click("#_quiz-2 .retry");
     await reader.answer(null, 4);
     assert.equal(await reader.look(`v3/${HIVES}`), "rrr..x!");
     assert.equal(await reader.look("v4/module-1-colonies"), "rrr..x!");
@@ -409,6 +417,7 @@ test("an older file makes nothing worse", async (context) => {
   const file = await reader.export();
   await reader.publish({ [HIVES]: module(REORDERED) });
   await reader.open(HIVES);
+  await reader.tab.click(".again");
   await reader.answer(null, 4, 1);
   await reader.tick(2);
   await reader.open("");
@@ -477,6 +486,8 @@ test("an answer that was seen first doesn't score as right, until Start over", a
   await reader.tab.getByText("Correct answer: 6").waitFor();
   await summaries.nth(1).click();
   await reader.answer(6, 4);
+  const excuse = " It doesn’t count, because you opened the answer first.";
+  assert.deepEqual(await reader.tab.locator(".outcome").allTextContents(), [`Correct. ${excuse}`, `Correct. ${excuse}`, "Correct. "]);
   assert.equal(await reader.look(), "wwr");
 
   // A right answer from an earlier visit stays.
@@ -487,6 +498,145 @@ test("an answer that was seen first doesn't score as right, until Start over", a
   await reader.tab.click(".again");
   await reader.answer(6);
   assert.equal(await reader.look(), "-r-");
+});
+
+/** Returns a reader who has just opened a quiz of `LEGS`, `WINGS` and `QUEEN`, with tasks. */
+async function newcomer(context) {
+  const reader = await Reader.start(context);
+  await reader.publish({ [HIVES]: module(quiz(LEGS, WINGS, QUEEN) + WORK), "module-2-next": module("Text.") });
+  await reader.open(HIVES);
+  return reader;
+}
+
+test("answers that printing or a search has opened still score", async (context) => {
+  const reader = await newcomer(context);
+  // A real dialog stays open for a while, so the events are in separate tasks.
+  for (const [type, state] of Object.entries({ beforeprint: "visible", afterprint: "hidden" })) {
+    await reader.tab.evaluate((type) => dispatchEvent(new Event(type)), type);
+    await reader.tab.getByText("Correct answer: 6").waitFor({ state });
+  }
+  await reader.tab.getByText("Correct answer: 4").evaluate((element) => globalThis.bookReveal(element));
+  await reader.answer(6, 4);
+  assert.equal(await reader.look(), "rr-..");
+});
+
+test("a reload changes neither a first attempt nor an opened answer, but Try again does", async (context) => {
+  const reader = await newcomer(context);
+  await reader.answer(6, 2);
+  await reader.tab.locator(".answer > summary").nth(2).press("Enter");
+  assert.equal(await reader.look(), "rws..");
+  assert.equal(await reader.tab.textContent(".score-text"), "1 of 3 right, 1 to go");
+
+  await reader.answer(1, 4);
+  await reader.tab.getByRole("button", { name: "The queen" }).click();
+  for (const text of await reader.tab.locator(".guess + .outcome").allTextContents()) assert.match(text, /Only your first attempt counts/);
+  assert.equal(await reader.look(), "rww..");
+
+  await reader.tab.click("#_quiz-2 .retry");
+  await reader.answer(null, 4);
+  assert.equal(await reader.look(), "rrw..");
+});
+
+test("every tab follows the stored marks", async (context) => {
+  const reader = await newcomer(context);
+  const other = await reader.inNewTab(HIVES);
+  await reader.answer(1);
+  await reader.tab.click("#_quiz-2 summary");
+  await other.tab.waitForSelector("#_quiz-2[data-mark=seen]");
+  await other.tab.click(".again");
+  await reader.tab.waitForSelector("#_quiz-1[data-mark='']");
+  assert.equal(await reader.tab.locator(".outcome:not(:empty), .answer[open]").count(), 0);
+
+  await reader.answer(6, 4);
+  await other.tab.waitForSelector("#_quiz-2[data-mark=right]");
+  await other.answer(1);
+  assert.equal(await other.look(), "rr-..");
+});
+
+test("whatever can't be stored gets a warning beside it, and overwrites nothing later", async (context) => {
+  const reader = await newcomer(context);
+  await reader.tab.evaluate(() => {
+    const { setItem } = Storage.prototype;
+    globalThis.freeSpace = () => (Storage.prototype.setItem = setItem);
+    Storage.prototype.setItem = () => {
+      throw new DOMException("Full", "QuotaExceededError");
+    };
+  });
+  const warning = (place) => reader.tab.locator(`${place} .outcome`, { hasText: "can’t store your progress" }).count();
+  await reader.answer(6);
+  assert.equal(await warning("#_quiz-1"), 1);
+  await reader.tick(1);
+  assert.equal(await warning("ul +"), 1);
+  await reader.tab.click("#_finish button");
+  assert.equal(await warning("#_finish +"), 1);
+
+  await (await reader.inNewTab(HIVES)).answer(null, 4);
+  await reader.tab.waitForSelector("#_quiz-2[data-mark=right]");
+  await reader.tab.evaluate(() => globalThis.freeSpace());
+  await reader.tick(2);
+  assert.equal(await warning(""), 0);
+  assert.equal(await reader.look(), "-r-.x");
+});
+
+test("an arrow key in a question doesn't turn the page", async (context) => {
+  const reader = await newcomer(context);
+  await reader.tab.evaluate(() => {
+    globalThis.turns = 0;
+    document.querySelector("a[rel=next]").addEventListener("click", (event) => event.preventDefault(globalThis.turns++));
+  });
+  for (const [selector, turns] of Object.entries({ ".pick": 0, h1: 1 })) {
+    await reader.tab.click(selector);
+    await reader.tab.keyboard.press("ArrowRight");
+    assert.equal(await reader.tab.evaluate(() => globalThis.turns), turns);
+  }
+});
+
+test("a number may be followed by a noun of its question, and the verdict is announced once", async (context) => {
+  const reader = await newcomer(context);
+  await reader.answer("6 Legs");
+  await reader.tab.locator("#_said", { hasText: "Correct." }).waitFor({ state: "attached" });
+  assert.equal(await reader.tab.locator(".question :is([aria-live], [role=status])").count(), 0);
+  for (const text of ["4 million", "4k", "4 wings or 2"]) {
+    await reader.answer(null, text);
+    assert.equal(await reader.tab.textContent("#_quiz-2 .outcome"), "Enter a number.");
+  }
+  await reader.answer(null, "1 wing");
+  assert.equal(await reader.look(), "rw-..");
+});
+
+test("another module at a URL is not done, but a rewritten or restored one is", async (context) => {
+  const titled = (title, body) => ({ [HIVES]: `# ${title}\n\n${body}` });
+  const reader = await student(context, { files: titled("Hives", quiz(LEGS, WINGS) + WORK) });
+  await reader.publish(titled("Setup", quiz(EYES)));
+  await reader.open("");
+  assert.equal(await reader.tab.locator(".module-card.done").count(), 0);
+  assert.equal(await reader.look(), "-");
+  await reader.publish(titled("Hives", quiz(LEGS, WINGS) + WORK));
+  assert.equal(await reader.look(), "rwx.!");
+  await reader.publish(titled("Hives", quiz(QUEEN)));
+  assert.equal(await reader.look(), "-!");
+});
+
+test("a new progress_key starts a new course, and the former one keeps its progress", async (context) => {
+  const keyed = (key) => ({ [HIVES]: FIRST, "site.toml": `title = "Bees"\nprogress_key = "${key}"` });
+  const reader = await student(context, { files: keyed("spring") });
+  await reader.publish(keyed("Bees"));
+  assert.equal(await reader.look(), "--..");
+  await reader.publish(keyed("spring"));
+  assert.equal(await reader.look(), "rwx.!");
+});
+
+test("reworded tasks are matched without comparing every pair", () => {
+  const source = readFileSync(new URL("../../static/progress/matching.js", import.meta.url), "utf8");
+  const counted = source.replace(/function isExtendedBy.*/, "$& comparisons++;");
+  const match = new Function("items", "known", `let comparisons = 0; ${counted}; return [pairItems(items, known), comparisons]`);
+  const numbers = Array.from({ length: 300 }, (_, number) => number);
+  const version = (verb) =>
+    Object.fromEntries(numbers.map((number) => [`${verb.length}-${number} t p ${verb} hive =${number}`, `t${number}`]));
+  const [pairs, comparisons] = match(version("check old"), version("check"));
+  assert.deepEqual([...pairs.values()], [...pairs.keys()]);
+  assert.equal(pairs.size, numbers.length);
+  assert.ok(comparisons >= numbers.length && comparisons < 30 * numbers.length, `${comparisons} comparisons`);
 });
 
 const figure = (label, demo = "lock") => `\`\`\`demo ${label && `{#${label}}`}\nid = "${demo}"\n\`\`\`\n\n`;

@@ -108,6 +108,52 @@ onPage("an exercise runs, fails, shows its cluster, and replays from a link", ""
   await tab.waitForSelector(".exercise-timeline .is-selected");
 });
 
+onPage("a failure's link has its run after a reload, and edits of shared code are never lost", "", async (tab) => {
+  const failure = await press(tab, "check", "failed");
+  await tab.reload();
+  await tab.evaluate(useStrictClipboard);
+  await click(tab, "share");
+  const link = await (await tab.waitForFunction(() => window.copied)).jsonValue();
+  await tab.goto("about:blank");
+  await tab.goto(link);
+  await tab.waitForSelector(".exercise-banner:not([hidden])");
+
+  await editor(tab).fill("// Edited.");
+  assert.equal(await press(tab, "replay", "failed"), failure);
+  assert.equal(await editor(tab).inputValue(), "// Edited.");
+  await click(tab, "leave");
+  assert.equal(await editor(tab).inputValue(), source("limits/starter"));
+  await click(tab, "restore");
+  assert.equal(await editor(tab).inputValue(), "// Edited.");
+});
+
+onPage("the Enter that confirms an input method's text in Safari accepts no completion", "", async (tab) => {
+  const code = await type(tab, "const counter = 1; coun");
+  await tab.getByRole("option").first().waitFor();
+  await editor(tab).dispatchEvent("keydown", { key: "Enter", keyCode: 229 });
+  assert.equal(await editor(tab).inputValue(), code);
+});
+
+onPage(
+  "the bar of search matches never covers Run and Check",
+  "",
+  async (tab) => {
+    await tab.keyboard.press("/");
+    await tab.getByRole("combobox").fill(await tab.textContent("h1"));
+    await tab.getByRole("option").first().click();
+    await tab.waitForSelector(".search-bar");
+    await tab.keyboard.press("Shift");
+    const isCovered = await tab.locator('[data-action="check"]').evaluate(async (button) => {
+      scrollBy({ top: button.getBoundingClientRect().top - document.querySelector(".search-bar").offsetTop, behavior: "instant" });
+      await new Promise(requestAnimationFrame);
+      const { right, top, height } = button.getBoundingClientRect();
+      return document.elementFromPoint(right - 8, top + height / 2) !== button;
+    });
+    assert.equal(isCovered, false);
+  },
+  PHONE,
+);
+
 onPage("the divider moves by dragging, with the keyboard, and by clicking", "", async (tab) => {
   const divider = tab.getByRole("separator", { name: "Width of the code" });
   const share = async () => Number(await divider.getAttribute("aria-valuenow"));

@@ -154,6 +154,17 @@ test("a result opens a closed tab below the title", async () => {
   await followTo("rambutan");
 });
 
+test("the Enter that confirms an input method's text in Safari opens no result", async () => {
+  await openSearch("manual");
+  await search("backup");
+  const isHandled = (keyCode) =>
+    page.getByRole("combobox").evaluate((field, keyCode) => {
+      return !field.dispatchEvent(new KeyboardEvent("keydown", { key: "Enter", keyCode, bubbles: true, cancelable: true }));
+    }, keyCode);
+  assert.deepEqual([await isHandled(229), await isHandled(13)], [false, true]);
+  await page.waitForURL(/restore/);
+});
+
 test("Ctrl+K uses the position of the key only if the layout is not Latin", async () => {
   await openSearch("manual");
   for (const [key, opens] of [

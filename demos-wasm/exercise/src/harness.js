@@ -172,7 +172,14 @@ function exerciseHarness(environment, solution, define, kit) {
       const out = makeOut(test, name, effects);
       const node = test.nodes[name];
       if (handler === "onTimer" && !node.onTimer) throw new Error(`the timer ${values[0]} fires, but there is no function onTimer`);
-      const result = node[handler]?.(state, ...values, out);
+      let result;
+      try {
+        result = node[handler]?.(state, ...values, out);
+      } catch (error) {
+        // A model may pass part of the state through JSON, which turns a Set into `{}`. Valid code then fails, so report the cause.
+        if (error instanceof TypeError) toJson(state, "state", bytesMaxOf(test));
+        throw error;
+      }
       if (result instanceof Promise) throw new TypeError("a handler can't be async; use messages and timers");
     }
     const json = toJson(state, "state", bytesMaxOf(test));

@@ -90,6 +90,8 @@ pub struct Site {
     pub(crate) not_found: Option<Page>,
     /// The root folder of the default language.
     default_language_root: String,
+    /// Whether the author has set `progress_key`. Readers' browsers then adopt no progress from the URL's former key.
+    pub(crate) has_own_progress_key: bool,
     pub(crate) settings: config::CopiedSettings,
     publication: publication::PublicationData,
     pub(crate) page_data: pages::PageData,

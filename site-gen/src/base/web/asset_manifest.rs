@@ -75,7 +75,13 @@ pub(crate) const PROGRESS_SCRIPT: ThemeAsset =
 /// What [`PROGRESS_SCRIPT`] loads on demand, by this name.
 pub(crate) const PROGRESS_EXTRAS: ThemeAsset = ThemeAsset {
     name: "progress/file.js",
-    sources: &["progress/matching.js", "progress/edits.js", "progress/review.js", "progress/file.js"],
+    sources: &[
+        "progress/matching.js",
+        "progress/edits.js",
+        "progress/panel.js",
+        "progress/review.js",
+        "progress/file.js",
+    ],
 };
 
 /// Whether a file in `static/` is published only as a part of another.

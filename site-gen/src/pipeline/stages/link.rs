@@ -80,6 +80,7 @@ pub(in crate::pipeline) fn link(inputs: Inputs, parsed: Parsed, progress: &dyn P
     let progress_key_pages = pages_for_progress_key(&documents, &parsed.progress_key_documents);
     selection.skip_nested_files(&mut documents, &config);
     omissions.non_pages.extend(selection.skip_ignored_by_git(&mut documents, &config));
+    let has_own_progress_key = config.progress_key.is_some();
     let inferred = infer_config(config, &documents, progress_key_pages);
     let config = &inferred.config;
     let Context { components, .. } = &context;
@@ -99,6 +100,7 @@ pub(in crate::pipeline) fn link(inputs: Inputs, parsed: Parsed, progress: &dyn P
     let mut site;
     (site, omissions.assembly) = Site::of_selection(documents, tree.files, selection, &hidden, config);
     site.page_data.dates = dates;
+    site.has_own_progress_key = has_own_progress_key;
     linker.apply_theme_and_settings(&mut site, is_incomplete, &mut problems);
     problems.content.extend(linker.withhold_files(
         &mut site,

@@ -139,7 +139,7 @@ impl RenderContext<'_> {
         parts.add([site.visibility(page) as u8, u8::from(site.is_noindex(page))]);
         parts.add(self.written_listing(page).unwrap_or_default()).add(self.hidden_parts(page));
         parts.add(self.outlines(page));
-        parts.add(format!("{:?}{}", self.offers(page), self.has_modules));
+        parts.add(format!("{:?}{}{}", self.offers(page), self.has_modules, site.has_own_progress_key));
 
         let near = std::iter::once(Some(index)).chain(site.neighbours(index));
         let translations = site.homes.keys().map(|home| site.translation(page, home));
@@ -312,6 +312,7 @@ impl RenderContext<'_> {
             object(vec![
                 ("title", Value::from(config.title_in(language, self.tables))),
                 ("progress_key", Value::from(config.progress_key.as_deref().unwrap_or(&config.title))),
+                ("has_own_progress_key", Value::from(self.site.has_own_progress_key)),
                 ("description", Value::from(self.tables.own(language, &config.description))),
                 ("language", Value::from(language)),
                 ("direction", language::direction(language).map_or_else(Value::none, Value::from)),
