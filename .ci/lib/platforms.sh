@@ -53,14 +53,14 @@ use_musl_compiler() {
   [[ $(uname -m) == aarch64 ]] || export CARGO_TARGET_AARCH64_UNKNOWN_LINUX_MUSL_LINKER=aarch64-linux-gnu-gcc
 }
 
-# Runs a released program without a cache or a PATH. A Linux program for another processor runs in QEMU.
+# Runs a released program without a cache, and with only RUN_PATH as its PATH. A Linux program for another processor runs in QEMU.
 # Usage: run_for TARGET PROGRAM ARGUMENTS...
 run_for() {
   local processor=${1%%-*} emulator
   if [[ $1 == *linux* && $processor != "$(uname -m)" ]]; then
     emulator=$(command -v "qemu-$processor") || { echo "qemu-$processor was not found; install qemu-user" >&2; return 1; }
-    PATH='' SITE_GEN_CACHE='' "$emulator" "${@:2}"
+    PATH=${RUN_PATH:-} SITE_GEN_CACHE='' "$emulator" "${@:2}"
   else
-    PATH='' SITE_GEN_CACHE='' "${@:2}"
+    PATH=${RUN_PATH:-} SITE_GEN_CACHE='' "${@:2}"
   fi
 }

@@ -181,10 +181,10 @@ step_exercises() {
     check env SITE="$site" node --test "tests/exercises/$name.test.mjs"
   done
   # The full tier tests the grader in the `boa` step.
-  $is_full || check env SITE="$site" node --test tests/exercises/grade.test.mjs
+  $is_full || check env PROGRAM="$target/debug/site-gen" node --test tests/exercises/grade.test.mjs
   check node tests/html/exercise.mjs "$site"
   check node tests/compat/exercise-links.mjs "$site" "$released"
-  check node tests/compat/exercise-commands.mjs "$site"
+  check node tests/compat/exercise-commands.mjs "$site" "$target/debug/site-gen"
   site_gen build --strict --config tests/compat/fixtures/bbd4cd05/site.toml --out "$scratch/series"
   check node tests/compat/exercise-pages.mjs "$scratch/book" "$scratch/series"
   if $is_full; then
@@ -332,9 +332,9 @@ step_boa() {
   site_gen build --strict --config tests/exercises/site/site.toml --out "$site"
   RUSTFLAGS='--cfg=getrandom_backend="unsupported"' clippy_wasm interpreter --package demos-interpreter
   for name in engines sandbox grade; do
-    check env SITE="$site" node --test "tests/exercises/$name.test.mjs"
+    check env SITE="$site" PROGRAM="$target/debug/site-gen" node --test "tests/exercises/$name.test.mjs"
   done
-  check node tests/compat/exercise-commands.mjs "$site"
+  check node tests/compat/exercise-commands.mjs "$site" "$target/debug/site-gen"
   check node tests/exercises/check.mjs --engine both --sample "$site" tests/compat/fixtures/0a2a2671/exercises/payments
 }
 

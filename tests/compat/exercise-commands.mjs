@@ -1,6 +1,6 @@
-// Checks the released flags, exit codes and JSON fields of `check.mjs` and `grade.mjs`, on an author's series.
+// Checks the released flags, exit codes and JSON fields of `check.mjs` and the grader, on an author's series.
 //
-// Usage: node exercise-commands.mjs SITE    (any built site that has an exercise)
+// Usage: node exercise-commands.mjs SITE SITE_GEN    (SITE is any built site that has an exercise)
 
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
@@ -8,15 +8,16 @@ import { join, resolve } from "node:path";
 import { test } from "node:test";
 import { OMITS_BOA } from "../exercises/runtime.mjs";
 
-const site = resolve(process.argv[2]);
+const [site, program] = process.argv.slice(2).map((path) => resolve(path));
 
 /**
- * Runs a script on the site, from the folder of the series.
+ * Runs `site-gen grade`, or a script on the site, from the folder of the series.
  * @param {string} script
  * @param {string} line the other arguments
  */
 function run(script, line) {
   const options = /** @type {const} */ ({ cwd: join(import.meta.dirname, "fixtures/bbd4cd05/queue"), encoding: "utf8" });
+  if (script === "grade") return spawnSync(program, [script, ...line.split(" ")], options);
   return spawnSync(process.execPath, [join(import.meta.dirname, "../exercises", script), site, ...line.split(" ")], options);
 }
 
@@ -25,9 +26,9 @@ for (const [script, line, code] of /** @type {const} */ ([
   ["check.mjs", "--engine both --sample --seed 7 --jobs 1 1-push", 0],
   ["check.mjs", "--engine boa 1-push 1-push/starter.js", 1],
   ["check.mjs", "--engine no-such-engine 1-push", 2],
-  ["grade.mjs", "2-pop no-such-folder", 2],
+  ["grade", "2-pop no-such-folder", 2],
 ])) {
-  const needsBoa = script === "grade.mjs" || /--engine (boa|both)/.test(line);
+  const needsBoa = /--engine (boa|both)/.test(line);
   test(`${script} ${line} exits with ${code}`, { skip: needsBoa && OMITS_BOA }, () => {
     const { status, stdout, stderr } = run(script, line);
     assert.equal(status, code, stdout + stderr);
@@ -35,7 +36,7 @@ for (const [script, line, code] of /** @type {const} */ ([
 }
 
 test("the grader reports each solution and test", { skip: OMITS_BOA }, () => {
-  const { status, stdout, stderr } = run("grade.mjs", "2-pop submissions --seed 7 --tests private.js --jobs 1 --timeout 600");
+  const { status, stdout, stderr } = run("grade", "2-pop submissions --seed 7 --tests private.js --jobs 1 --timeout 600");
   assert.equal(status, 0, stderr);
   const { seed, solutions } = JSON.parse(stdout);
   assert.equal(seed, 7);

@@ -1,42 +1,49 @@
-// Tests the grader in both of its engines, which must agree, or only in Chromium if the site has no Boa.
+// Tests `site-gen grade` in both of its engines, which must agree, or only in Chromium if Boa is omitted.
 //
-// Usage: SITE=FOLDER node --test grade.test.mjs, where FOLDER is a built site that has an exercise.
+// Usage: PROGRAM=SITE_GEN node --test grade.test.mjs
 
 import assert from "node:assert/strict";
-import { execFileSync, spawn, spawnSync } from "node:child_process";
+import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import {
+  chmodSync,
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  readdirSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { dirname, join, resolve } from "node:path";
 import { text as readAll } from "node:stream/consumers";
 import { after, test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 
-import { Chromium, findChromium } from "./chromium.mjs";
+import { Chromium, findChromium } from "../../site-gen/grader/chromium.mjs";
+import { formatCsv } from "../../site-gen/grader/report.mjs";
 import { OMITS_BOA } from "./runtime.mjs";
 import { serveSite } from "./server.mjs";
 
-assert.ok(process.env.SITE, "set SITE to the output of `site-gen build`");
+assert.ok(process.env.PROGRAM, "set PROGRAM to the path of site-gen");
+const PROGRAM = resolve(process.env.PROGRAM);
 
 const SCRATCH = mkdtempSync(join(tmpdir(), "grade-"));
 after(() => rmSync(SCRATCH, { recursive: true }));
-const [SITE, GRADER, TEMPORARY] = ["site", "tools/grade.mjs", "tmp"].map((name) => join(SCRATCH, name));
-
-// Chromium's sandbox refuses root, so root becomes `nobody`, and works on copies which that user can read.
-cpSync(join(process.env.SITE, "assets"), join(SITE, "assets"), { recursive: true });
-cpSync(import.meta.dirname, dirname(GRADER), { recursive: true });
+const TEMPORARY = join(SCRATCH, "tmp");
 mkdirSync(TEMPORARY);
-process.chdir(SCRATCH);
-process.env.HOME = process.env.TMPDIR = TEMPORARY;
-if (process.getuid?.() === 0) {
-  execFileSync("chown", ["-R", "nobody", SCRATCH]);
-  process.setgroups([]);
-  process.setgid("nogroup");
-  process.setuid("nobody");
-}
+process.env.TMPDIR = TEMPORARY;
+// Root's browser runs as `nobody`, who must reach its profile and the tests' fake browsers.
+chmodSync(SCRATCH, 0o755);
+const IS_ROOT = process.getuid?.() === 0;
 
 /** Docker forbids user namespaces by default. */
-const FORBIDS_SANDBOX = spawnSync("unshare", ["--user", "true"]).status > 0 && "this machine forbids the namespaces of Chromium's sandbox";
+const FORBIDS_SANDBOX =
+  spawnSync("unshare", ["--user", "true"], IS_ROOT ? { uid: 65534, gid: 65534 } : {}).status > 0 &&
+  "this machine forbids the namespaces of Chromium's sandbox";
 const ENGINES = [...(FORBIDS_SANDBOX ? [] : ["chromium"]), ...(OMITS_BOA ? [] : ["boa"])];
 const inAnyEngine = { skip: ENGINES.length === 0 && FORBIDS_SANDBOX };
 const inChromium = { skip: FORBIDS_SANDBOX };
@@ -44,8 +51,13 @@ const inChromium = { skip: FORBIDS_SANDBOX };
 const inFullTier = { skip: OMITS_BOA };
 
 const CORRECT = "function double(number) { return 2 * number; }";
-const ENDLESS_TEST =
-  'exercise.test({ name: "Endless", schedules: 10000, minRequests: 1000, maxRequests: 1000, nodes: doubling(() => 1 + Math.random()) });';
+const SLOW = `${CORRECT} function isSlow() {}`;
+/** Takes very long for `SLOW`, but not for the exercise's own solution, which has to pass it. */
+const LONG_TEST = `exercise.test({
+  name: "Long",
+  nodes: doubling(() => 1 + Math.random()),
+  ...(solution.isSlow ? { schedules: 10000, minRequests: 1000, maxRequests: 1000 } : { schedules: 1 }),
+});`;
 const EXERCISE = {
   "exercise/solution.js": CORRECT,
   "shared.js": `const doubling = (input) => ({
@@ -75,6 +87,7 @@ const EXERCISE = {
  */
 function folderWith(files) {
   const folder = mkdtempSync(join(SCRATCH, "case-"));
+  chmodSync(folder, 0o755);
   for (const [name, text] of Object.entries({ ...EXERCISE, ...files })) {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
     writeFileSync(join(folder, name), text);
@@ -82,7 +95,8 @@ function folderWith(files) {
   return folder;
 }
 
-const profiles = () => readdirSync(TEMPORARY).filter((name) => name.startsWith("grade-"));
+/** The browsers' profiles and the grader's own folder. */
+const leftovers = () => readdirSync(TEMPORARY).filter((name) => /^(grade-|\.tmp)/.test(name));
 
 /**
  * Runs the grader on the folder `class`.
@@ -92,9 +106,10 @@ const profiles = () => readdirSync(TEMPORARY).filter((name) => name.startsWith("
  */
 function runGrader(cwd, options, variables) {
   const settings = { cwd, env: { ...process.env, ...variables }, encoding: "utf8", timeout: 600_000, killSignal: "SIGKILL" };
-  const { status, stdout, stderr } = spawnSync(process.execPath, [GRADER, SITE, "exercise", "class", ...options], settings);
-  assert.deepEqual(profiles(), []);
-  return { status, stdout, stderr, ...(status === 0 ? JSON.parse(stdout) : assert.equal(status, 2, stderr)) };
+  const { status, stdout, stderr } = spawnSync(PROGRAM, ["grade", "exercise", "class", ...options], settings);
+  assert.deepEqual(leftovers(), []);
+  assert.ok(status === 0 || status === 2, stderr);
+  return { status, stdout, stderr, ...(stdout.startsWith("{") && JSON.parse(stdout)) };
 }
 
 /**
@@ -167,9 +182,9 @@ test("private tests run after the model's, with schedules that the seed selects"
 });
 
 test("a solution that exceeds the time limit is stopped", inAnyEngine, () => {
-  const cwd = folderWith({ "class/slow.js": CORRECT, "private.js": ENDLESS_TEST });
+  const cwd = folderWith({ "class/slow.js": SLOW, "private.js": LONG_TEST });
   for (const engine of ENGINES)
-    assert.equal(runGrader(cwd, ["--engine", engine, "--tests", "private.js", "--timeout", "1"]).solutions[0].status, "timeout");
+    assert.equal(runGrader(cwd, ["--engine", engine, "--tests", "private.js", "--timeout", "5"]).solutions[0].status, "timeout");
 });
 
 /**
@@ -186,9 +201,12 @@ async function nextProcessGroup(parent) {
 test("time spent waiting for a processor doesn't count", { skip: inAnyEngine.skip || process.platform !== "linux" }, async () => {
   const cwd = folderWith({ "class/a.js": CORRECT });
   for (const engine of ENGINES) {
-    const grader = spawn(process.execPath, [GRADER, SITE, "exercise", "class", "--engine", engine, "--timeout", "4"], { cwd });
-    await once(grader.stderr, "data");
+    const grader = spawn(PROGRAM, ["grade", "exercise", "class", "--engine", engine, "--timeout", "4"], { cwd });
+    await new Promise((resolve) => grader.stderr.on("data", (text) => String(text).includes("grading 1") && resolve()));
     const child = await nextProcessGroup(grader.pid);
+    // The grader's folder has the solution and the private tests.
+    const folder = leftovers().find((name) => name.startsWith(".tmp"));
+    assert.equal(statSync(join(TEMPORARY, folder)).mode & 0o077, 0);
     process.kill(-child, "SIGSTOP");
     await sleep(4500);
     process.kill(-child, "SIGCONT");
@@ -219,7 +237,7 @@ test("a built-in function that never returns fails the solution", { skip: OMITS_
 });
 
 test("the browser can't reach a server, even from outside the readers' sandbox", inChromium, async () => {
-  const { origin, requests } = await serveSite(SITE, {});
+  const { origin, requests } = await serveSite(SCRATCH, {});
   await fetch(`${origin}/control`);
   const browser = new Chromium(findChromium());
   try {
@@ -232,8 +250,11 @@ test("the browser can't reach a server, even from outside the readers' sandbox",
 
 test("without a sandboxed browser, the grader says why, and uses Boa unless Chromium was requested", () => {
   const cwd = folderWith({ "class/a.js": CORRECT });
+  // `nobody` may not be able to reach the original.
+  const node = join(cwd, "node");
+  cpSync(process.execPath, node);
   const program = (/** @type {string} */ name, /** @type {string} */ text) => {
-    writeFileSync(join(cwd, name), `#!${process.execPath}\n${text}`, { mode: 0o755 });
+    writeFileSync(join(cwd, name), `#!${node}\n${text}`, { mode: 0o755 });
     return { CHROMIUM: join(cwd, name) };
   };
   const unsafe = `const fs = require("fs");
@@ -242,7 +263,6 @@ test("without a sandboxed browser, the grader says why, and uses Boa unless Chro
       fs.writeSync(4, JSON.stringify({ id, result: { commandLine: "chromium --no-sandbox --headless" } }) + "\\0");
     });`;
   for (const [variables, reason] of [
-    [{ NODE_OPTIONS: "--import=data:text/javascript,process.getuid=()=>0" }, /does not work for root/],
     [{ CHROMIUM: join(cwd, "missing") }, /ENOENT/],
     [program("broken", 'console.error("[1:FATAL:zygote.cc:1] No usable sandbox! Try this."); process.exit(1)'), /1: No usable sandbox$/m],
     [program("unsafe", unsafe), /--no-sandbox, which disables its sandbox/],
@@ -254,13 +274,13 @@ test("without a sandboxed browser, the grader says why, and uses Boa unless Chro
     const { engine, solutions, stderr } = runGrader(cwd, [], variables);
     assert.deepEqual([engine, solutions[0].status], ["boa", "passed"]);
     assert.match(stderr, reason);
-    assert.match(stderr, /with boa, which will take about \d+ seconds?/);
+    assert.match(stderr, /using Boa instead/);
   }
 });
 
 test("the engines agree on our right and wrong solutions", { skip: ENGINES.length < 2 }, () => {
   for (const name of ["register", "limits"]) {
-    const [cwd, folder] = [folderWith({}), join(dirname(GRADER), "site", name)];
+    const [cwd, folder] = [folderWith({}), join(import.meta.dirname, "site", name)];
     cpSync(folder, join(cwd, "exercise"), { recursive: true });
     cpSync(folder, join(cwd, "class"), { recursive: true, filter: (path) => !/(model\.js|interpreter)$/.test(path) });
     const { solutions } = gradeIn(cwd, "--seed", "5");
@@ -268,20 +288,57 @@ test("the engines agree on our right and wrong solutions", { skip: ENGINES.lengt
   }
 });
 
-test("the teacher's mistakes stop the grader before it grades anyone", inFullTier, () => {
-  const files = { "class/a.js": CORRECT, "private.js": "exercise.tset({});" };
-  for (const [options, message] of /** @type {[string[], RegExp][]} */ ([
-    [["--tests", "private.js"], /private tests do not load/],
-    [["--tests", "gone.js"], /gone\.js does not exist/],
-    [["--engine", "native"], /--engine must be chromium or boa/],
-    [["--seed", "x"], /--seed must be a whole number/],
-    [["--seed", "1048576"], /from 0 to 1048575/],
-  ])) {
-    const { status, stdout, stderr } = grade(files, ...options);
+test("the teacher's mistakes give nobody a mark", inAnyEngine, () => {
+  const files = {
+    "class/a.js": "function double( {",
+    "typo.js": "exercise.tset({});",
+    "broken.js": 'exercise.test({ name: "Broken", schedules: 1, safety: { Never: () => "it is wrong" } });',
+    "negative.js": 'exercise.test({ name: "Negative", points: -1 });',
+  };
+  for (const [tests, message] of Object.entries({
+    "typo.js": /solution\.js does not run with the model and the private tests/,
+    "broken.js": /solution\.js, fails.*\n {2}Broken: .*it is wrong/,
+    "negative.js": /`points` must be from 0 to 1000/,
+  })) {
+    const { status, stdout, stderr } = grade(files, "--tests", tests, "--jobs", "2");
     assert.deepEqual([status, stdout], [2, ""]);
     assert.match(stderr, message);
+    assert.doesNotMatch(stderr, /a\.js/);
   }
   assert.match(grade({ "class/a.txt": "" }).stderr, /has no \.js files/);
+});
+
+test("a spreadsheet gets each test's points, from files as people save them, whatever the temporary folder", inAnyEngine, () => {
+  const cwd = folderWith({
+    "class/=1+1.js": "function double(number) { return number * number; }",
+    "class/ann.js": CORRECT,
+    "class/ben.js": "function double( {",
+    "private.js": '\ufeff// Private.\r\nexercise.test({ name: "Two, again", schedules: 1, points: 2.5 });\r\n',
+  });
+  const TMPDIR = join(cwd, "long-".repeat(30));
+  mkdirSync(TMPDIR);
+  const { stdout } = runGrader(cwd, ["--engine", ENGINES[0], "--tests", "private.js", "--format", "csv"], { TMPDIR });
+  assert.deepEqual(stdout.split("\n"), [
+    'file,status,Works without faults,Three,Two,"Two, again",total',
+    "'=1+1.js,failed,1,0,1,2.5,4.5",
+    "ann.js,passed,1,1,1,2.5,5.5",
+    "ben.js,error,,,,,",
+    "",
+  ]);
+});
+
+test("a test without a verdict leaves its cell and the total blank, and names stay text", () => {
+  const tests = [0.1, 0.2].map((points) => ({ name: "-", points }));
+  const row = (file, ...statuses) => ({ file, status: "any", tests: statuses.map((status) => ({ status })) });
+  const rows = [row("@a", "passed", "passed"), row('\t=b"', "passed", "unknown"), row("é;=c", "failed", "unfinished")];
+  assert.equal(formatCsv(rows, tests), `\ufefffile,status,'-,'-,total\n'@a,any,0.1,0.2,0.3\n"'\t=b""",any,0.1,,\n"é;=c",any,0,,\n`);
+});
+
+test("root's browser runs as nobody, without root's groups and environment", { skip: !IS_ROOT }, () => {
+  const cwd = folderWith({ "class/a.js": CORRECT });
+  writeFileSync(join(cwd, "browser"), '#!/bin/sh\necho "[FATAL:x] $(id -u) $(id -G) ${SECRET:-cleared}" >&2\nexit 1', { mode: 0o755 });
+  const { stderr } = runGrader(cwd, ["--engine", "chromium"], { CHROMIUM: "./browser", SECRET: "kept" });
+  assert.match(stderr, /: 65534 65534 cleared$/m);
 });
 
 test("a solution can't tamper with the monitor or the model", inFullTier, () => {
@@ -326,10 +383,10 @@ test("only regular files are graded", { skip: OMITS_BOA || process.platform === 
 });
 
 test("an interrupted grader prints the results that it has", { skip: inAnyEngine.skip || process.platform === "win32" }, async () => {
-  const cwd = folderWith({ "class/a.js": "function double( {", "class/b.js": CORRECT, "class/c.js": CORRECT, "private.js": ENDLESS_TEST });
+  const cwd = folderWith({ "class/a.js": "function double( {", "class/b.js": SLOW, "class/c.js": SLOW, "private.js": LONG_TEST });
   for (const engine of ENGINES) {
     const options = ["--engine", engine, "--tests", "private.js", "--jobs", "1"];
-    const grader = spawn(process.execPath, [GRADER, SITE, "exercise", "class", ...options], { cwd });
+    const grader = spawn(PROGRAM, ["grade", "exercise", "class", ...options], { cwd });
     grader.stderr.on("data", (text) => String(text).includes("[1/3]") && grader.kill("SIGINT"));
     const [output, [status]] = await Promise.all([readAll(grader.stdout), once(grader, "exit")]);
     assert.deepEqual(
@@ -337,7 +394,7 @@ test("an interrupted grader prints the results that it has", { skip: inAnyEngine
       ["error", "unfinished", "unfinished"],
     );
     assert.equal(status, 130);
-    assert.deepEqual(profiles(), []);
+    assert.deepEqual(leftovers(), []);
   }
 });
 

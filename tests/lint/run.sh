@@ -6,6 +6,8 @@ set -euo pipefail
 cd "$(dirname "$0")/../.."
 lint=tests/lint
 vendor=demos-wasm/exercise/src/vendor
+# These scripts run in Node.js.
+grader=site-gen/grader
 # Solutions and models run in a sandbox, not in a page, and many are wrong on purpose.
 interpreted=(':!exercises' ':!tests/exercises/site' ":!$vendor")
 
@@ -25,7 +27,9 @@ status=0
 cmp "$vendor/acorn.js" "$lint/node_modules/acorn/dist/acorn.js" || status=1
 cmp "$vendor/acorn-LICENSE" "$lint/node_modules/acorn/LICENSE" || status=1
 files '*.js' '*.mjs' | xargs -r "$lint/node_modules/.bin/eslint" --config "$lint/eslint.config.mjs" --max-warnings 0 || status=1
-files '*.js' '*.mjs' ':!tests' ':!*/tests/*' | xargs -r "$lint/node_modules/.bin/tsc" --allowJs --checkJs --noEmit --strict --target es2023 --module es2022 || status=1
+tsc=("$lint/node_modules/.bin/tsc" --allowJs --checkJs --noEmit --strict)
+files '*.js' '*.mjs' ':!tests' ':!*/tests/*' ":!$grader" | xargs -r "${tsc[@]}" --target es2023 --module es2022 || status=1
+files "$grader/*.mjs" | xargs "${tsc[@]}" --target esnext --module nodenext --typeRoots "$lint/node_modules/@types" --types node || status=1
 published '*.js' | xargs "$lint/node_modules/.bin/eslint" --config "$lint/eslint.compat.config.mjs" || status=1
 published '*.css' | xargs "$lint/node_modules/.bin/stylelint" --config "$lint/stylelint.config.mjs" || status=1
 bash "$lint/prettier.sh" --check || status=1

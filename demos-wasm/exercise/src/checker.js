@@ -7,6 +7,7 @@
  * @typedef {object} TestResult
  * @property {string} name
  * @property {string} [group]
+ * @property {number} points
  * @property {"waiting" | "running" | "passed" | "failed" | "unknown"} status
  * @property {number} tried
  * @property {number} total

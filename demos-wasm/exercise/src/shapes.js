@@ -9,7 +9,7 @@
 
 const TEST_SHAPE = {
   ...{ name: "string", "group?": "string", status: /^(waiting|running|passed|failed|unknown)$/, tried: "number", total: "number" },
-  ...{ "scripted?": "number", "message?": "string", "run?": "string" },
+  ...{ "points?": "number", "scripted?": "number", "message?": "string", "run?": "string" },
 };
 const PROGRESS_SHAPE = { phase: /^(searching|shrinking)$/, tried: "number", total: "number", steps: "number", tests: [TEST_SHAPE] };
 const OUTCOME_SHAPE = {

@@ -5,6 +5,7 @@ mod alias;
 mod demo_list;
 mod export;
 mod file_list;
+mod grade;
 mod init;
 mod new;
 mod progress_line;
@@ -150,6 +151,8 @@ enum Command {
     },
     /// Write demos to a folder for use in another site, and print the HTML that shows them
     Export(export::Export),
+    /// Grade a folder of solutions to an exercise, and print the marks; this needs Node.js
+    Grade(grade::Grade),
     /// Print a completion script for a shell
     Completions {
         /// Shell to print the script for
@@ -269,6 +272,7 @@ pub(crate) fn run() -> ExitCode {
             format,
         ),
         Command::Export(export) => export.run(),
+        Command::Grade(grade) => grade.run(),
         Command::Completions { shell } => print_completions(shell),
         Command::Template { name, config, theme } => {
             let options = SourceArguments { config, theme, ..SourceArguments::default() }.options();

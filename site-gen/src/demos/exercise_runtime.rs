@@ -76,6 +76,26 @@ pub(crate) fn assets(
     Ok(runtime.unwrap_or_else(|| ExerciseRuntime::default().with_script(PLACEHOLDER)))
 }
 
+/// Returns the runtime for the grader, which needs the interpreter only if it can't use a browser.
+///
+/// # Errors
+/// Returns an error if a tool is missing or the modules do not compile.
+pub(crate) fn for_grading(
+    options: &BuildOptions,
+    needs_interpreter: bool,
+    progress: &dyn Progress,
+) -> Result<ExerciseRuntime, Error> {
+    let is_embedded = has_no_demo_sources(options) && installed::has_exercise_modules();
+    if needs_interpreter && !is_embedded && omits_interpreter() {
+        return Err(Error::Environment(format!("the grader needs Boa; unset `{NO_INTERPRETER}`")));
+    }
+    let sources = if is_embedded { None } else { Some(Sources::prepare(options.root())?) };
+    match sources {
+        Some(sources) if !needs_interpreter => Ok(name_files(obtain(&sources, SIMULATOR, progress)?, None)),
+        sources => complete(sources, progress),
+    }
+}
+
 /// Returns the runtime for publishing. Without `sources`, it has the modules that are embedded in this program.
 fn complete(sources: Option<Sources>, progress: &dyn Progress) -> Result<ExerciseRuntime, Error> {
     // Adding the fuel limit is too slow to repeat in every build.

@@ -6,6 +6,7 @@ pub(crate) mod demo_list;
 pub(crate) mod discover;
 pub(crate) mod export;
 pub(crate) mod files;
+pub(crate) mod grading;
 mod other_configs;
 pub(crate) mod renew;
 mod report;

@@ -7,6 +7,7 @@ mod catalog;
 mod compat;
 mod demo_list;
 mod files;
+mod grade;
 mod init;
 mod init_workflow;
 mod new_demo;

@@ -21,6 +21,8 @@ pub(crate) struct Model {
     pub(crate) index: usize,
     pub(crate) name: String,
     pub(crate) group: String,
+    /// What the grader awards for passing the test.
+    pub(crate) points: f64,
     /// The number of named tests in the exercise. Without any, the model gets a simpler search.
     pub(crate) tests: usize,
     pub(crate) nodes: Vec<NodeModel>,
@@ -66,6 +68,7 @@ impl Default for Model {
             index: 0,
             name: String::new(),
             group: String::new(),
+            points: 1.0,
             tests: 0,
             nodes: Vec::new(),
             run: Vec::new(),

@@ -8,12 +8,16 @@ use super::settings::{Model, NodeModel, SAFETY_MAX, Waypoint, command_id, is_wor
 
 const NODES_MAX: u64 = 9;
 const TESTS_MAX: u64 = 200;
+const POINTS_MAX: u32 = 1_000;
 const NAME_LENGTH_MAX: usize = 10;
 
 pub(crate) fn model(model: &Model) -> Result<(), String> {
     limits(model)?;
     if model.safety.is_empty() && model.liveness.is_empty() && !model.linearizable {
         return Err("it has no `safety` or `liveness` property, so any solution would pass".to_owned());
+    }
+    if !(0.0..=f64::from(POINTS_MAX)).contains(&model.points) {
+        return Err(format!("`points` must be from 0 to {POINTS_MAX}"));
     }
     if model.index > 0 && model.name.trim().is_empty() {
         return Err("the test needs a `name`".to_owned());

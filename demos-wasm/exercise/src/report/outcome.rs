@@ -36,6 +36,7 @@ pub(crate) struct Outcome {
 pub(crate) struct TestOutcome {
     name: &'static str,
     group: &'static str,
+    points: f64,
     status: Status,
     tried: u64,
     total: u64,
@@ -109,6 +110,7 @@ impl Check {
         let tests = self.search.results.iter().enumerate().map(|(index, result)| TestOutcome {
             name: result.name,
             group: &result.test.group,
+            points: result.test.points,
             status: result.status,
             tried: result.tried,
             total: result.total,

@@ -1,8 +1,9 @@
-//! `site-gen new exercise`: creates a small working exercise for the author to adapt.
+//! `site-gen new exercise`: creates a working exercise for the author to adapt.
 
 use site_gen::Error;
 use site_gen::internal::displayed;
 
+use super::book_exercise::BookExercise;
 use super::name::Name;
 use super::plan::Plan;
 use super::site::Site;
@@ -18,12 +19,18 @@ const FILES: [(&str, &str); 5] = [
 ];
 
 const PAGE: &str = include_str!("../../../scaffolds/exercise/page.md.in");
+const PAGE_OF_COPY: &str = include_str!("../../../scaffolds/exercise/page-of-copy.md.in");
 
 /// Creates an exercise's folder, its entry in `site.toml` and a page that embeds it. Returns the text to print.
-pub(super) fn create(site: &Site, name: &Name) -> Result<String, Error> {
+pub(super) fn create(site: &Site, name: &Name, from: Option<BookExercise>) -> Result<String, Error> {
     let mut plan = Plan::default();
-    site.add_folder(&mut plan, "exercises", "exercises", name, &FILES)?;
-    let page = site.add_page(&mut plan, name, PAGE)?;
+    let copy = from.map(BookExercise::files);
+    let (files, page) = match &copy {
+        Some(files) => (files.each_ref().map(|(name, text)| (*name, text.as_str())), PAGE_OF_COPY),
+        None => (FILES, PAGE),
+    };
+    site.add_folder(&mut plan, "exercises", "exercises", name, &files)?;
+    let page = site.add_page(&mut plan, name, page)?;
     let changes = plan.apply()?;
 
     Ok(format!(

@@ -1,5 +1,6 @@
 //! `site-gen new`: adds a demo, a widget or an exercise to a site, together with its entry in `site.toml` and a page that embeds it.
 
+mod book_exercise;
 mod demo;
 mod exercise;
 mod name;
@@ -12,6 +13,7 @@ use std::path::PathBuf;
 use clap::{Args, Subcommand};
 use site_gen::Error;
 
+use book_exercise::BookExercise;
 use name::Name;
 use site::Site;
 
@@ -22,7 +24,13 @@ pub(super) enum New {
     /// Create a Rust crate with a working canvas widget in `widgets/NAME`, and a page that embeds it
     Widget(NewArguments),
     /// Create a working coding exercise in `exercises/NAME`, and a page that embeds it
-    Exercise(NewArguments),
+    Exercise {
+        #[command(flatten)]
+        new: NewArguments,
+        /// Copy one of the book's exercises instead of the small sample
+        #[arg(long, value_enum, value_name = "EXERCISE")]
+        from: Option<BookExercise>,
+    },
 }
 
 #[derive(Debug, Args)]
@@ -39,7 +47,9 @@ impl New {
     pub(super) fn run(&self) -> Result<String, Error> {
         match self {
             Self::Widget(new) => widget::create(&Site::open(&new.config)?, &Name::parse(&new.name)?),
-            Self::Exercise(new) => exercise::create(&Site::open(&new.config)?, &Name::parse(&new.name)?),
+            Self::Exercise { new, from } => {
+                exercise::create(&Site::open(&new.config)?, &Name::parse(&new.name)?, *from)
+            }
             Self::Demo(new) => demo::create(&Site::open(&new.config)?, &Name::parse(&new.name)?),
         }
     }

@@ -1,4 +1,4 @@
-// Runs one task for grade-engines.mjs. It uses Boa, whose module has no imports, because Node.js has no sandbox for a student's code.
+// Runs one task for engines.mjs. It uses Boa, whose module has no imports, because Node.js has no sandbox for a student's code.
 
 import { once } from "node:events";
 
@@ -13,11 +13,11 @@ function cpuSeconds() {
 process.on("disconnect", () => process.exit());
 const [{ site, model, code, request }] = await once(process, "message");
 const [method, argument, options] = request;
-const onProgress = (/** @type {object} */ progress) => process.send({ status: { seconds: cpuSeconds(), progress } }, () => {});
+const onProgress = (/** @type {object} */ progress) => process.send?.({ status: { seconds: cpuSeconds(), progress } }, () => {});
 try {
   const checker = loadRuntime(site, { engine: "boa" })();
   const outcome = checker.load(code, model) ?? (await checker[method](argument, { ...options, onProgress }));
-  process.send({ status: { seconds: cpuSeconds() }, outcome });
+  process.send?.({ status: { seconds: cpuSeconds() }, outcome });
 } catch (error) {
-  process.send({ error: /** @type {Error} */ (error).message });
+  process.send?.({ error: /** @type {Error} */ (error).message });
 }

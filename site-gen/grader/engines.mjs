@@ -1,7 +1,5 @@
 // The grader's engines. Each runs one request of `serveSandbox` on one solution, in a process of its own.
 
-/* global exerciseRuntime */
-
 import { fork } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -10,10 +8,11 @@ import { Chromium, MEMORY_MAX, findChromium } from "./chromium.mjs";
 import { readRuntime } from "./runtime.mjs";
 
 /**
- * @typedef {{ name: string, group?: string, status: string, tried: number, total: number, message?: string, run?: string }} TestResult
+ * @typedef {{ name: string, group?: string, points: number, status: string, tried: number, total: number, message?: string, run?: string }} TestResult
  * @typedef {{ status: string, message: string, line?: number, tests?: TestResult[] }} Outcome
  * @typedef {{ tried: number, total: number, tests: TestResult[] }} Progress
  * @typedef {{ site: string, model: string, code: string, request: ["search", "check", object] | ["replay", string] }} Task
+ * @typedef {"chromium" | "boa"} Engine
  * @typedef {{ seconds: number, progress?: Progress }} Status `seconds` is the CPU time so far.
  * @typedef {{ outcome: Promise<Outcome>, status: Status, close: () => Promise<unknown> }} Execution
  */
@@ -34,17 +33,20 @@ const ORIGIN = "https://grader.invalid";
  */
 async function openSandbox(script, model) {
   // The runtime uses timers only for limits on elapsed time, which a busy machine can exceed. The grader limits CPU time instead.
-  window.setTimeout = window.setInterval = () => 0;
-  const activity = (window.activity = { messages: 0 });
+  Object.assign(window, { setTimeout: () => 0, setInterval: () => 0 });
+  /** @type {{ messages: number, progress?: Progress }} */
+  const activity = { messages: 0 };
   if (document.readyState !== "complete") await new Promise((resolve) => (window.onload = resolve));
   await new Promise((onload, onerror) =>
     document.head.append(Object.assign(document.createElement("script"), { src: script, onload, onerror })),
   );
-  const session = await exerciseRuntime.open(document.createElement("div"), { model });
+  const session = await Reflect.get(window, "exerciseRuntime").open(document.createElement("div"), { model });
   // A run in a link starts with the model's version, but the sandbox takes it without.
   session.prefix = "";
   session.factory.spare.port.addEventListener("message", () => activity.messages++);
-  window.attempt = (code, request) => session.attempt(code, request, { onProgress: (progress) => (activity.progress = progress) });
+  const onProgress = (/** @type {Progress} */ progress) => (activity.progress = progress);
+  const attempt = (/** @type {Task} */ { code, request }) => session.attempt(code, request, { onProgress });
+  Object.assign(window, { activity, attempt });
 }
 
 /**
@@ -92,7 +94,7 @@ function inChromium(task) {
     for (;;) {
       await sleep(POLL_INTERVAL, undefined, { ref: false });
       const { seconds, memory } = await browser.usage();
-      const { messages, progress } = await call(() => window.activity);
+      const { messages, progress } = await call(() => Reflect.get(window, "activity"));
       Object.assign(status, { seconds, progress });
       if (memory > MEMORY_MAX) return outOfMemory;
       if (messages !== lastMessage.number) lastMessage = { number: messages, seconds, silence: 0 };
@@ -105,9 +107,11 @@ function inChromium(task) {
     const call = await browser.open(`${ORIGIN}/`);
     await call(openSandbox, script, task.model);
     isCodeRunning = true;
-    return Promise.race([call((code, request) => window.attempt(code, request), task.code, task.request), watch(call)]);
+    const attempt = (/** @type {Task} */ task) => Reflect.get(window, "attempt")(task);
+    return Promise.race([call(attempt, { code: task.code, request: task.request }), watch(call)]);
   }
 
+  /** @type {NodeJS.Timeout} */
   let ticker;
   const outcome = new Promise((resolve, reject) => {
     // Unlike a timeout, ticks don't count the time in which the grader is suspended.
@@ -133,15 +137,16 @@ function inChromium(task) {
  */
 function inBoa(task) {
   // In a process group of its own, it misses the terminal's signals, which the grader handles.
+  /** @type {import("node:child_process").ForkOptions} */
   const options = { detached: process.platform !== "win32", execArgv: [], stdio: ["ignore", "ignore", "inherit", "ipc"] };
-  const child = fork(new URL("./grade-worker.mjs", import.meta.url), options);
+  const child = fork(new URL("./boa-worker.mjs", import.meta.url), options);
   const status = /** @type {Status} */ ({ seconds: 0 });
   const ended = new Promise((resolve) =>
     child.on("error", resolve).on("exit", () => resolve(new Error("its process ended without a result."))),
   );
   const outcome = new Promise((resolve, reject) => {
     ended.then(reject);
-    child.on("message", (message) => {
+    child.on("message", (/** @type {{ error?: string, status?: Status, outcome?: Outcome }} */ message) => {
       if (message.error) return reject(new Error(message.error));
       Object.assign(status, message.status);
       if (message.outcome) resolve(message.outcome);
@@ -155,11 +160,11 @@ function inBoa(task) {
   return { outcome, status, close };
 }
 
-export const ENGINES = { chromium: inChromium, boa: inBoa };
+const ENGINES = { chromium: inChromium, boa: inBoa };
 
 /**
  * Runs a task until it has an outcome, or until `stop` returns one. Throws if the engine fails.
- * @param {keyof typeof ENGINES} engine
+ * @param {Engine} engine
  * @param {Task} task
  * @param {(status: Status) => Outcome | undefined} stop Called several times a second.
  * @returns {Promise<Outcome & Status>}

@@ -2,9 +2,11 @@
 
 import { execFileSync, spawn } from "node:child_process";
 import { EventEmitter } from "node:events";
-import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { chownSync, existsSync, mkdtempSync, readFileSync, realpathSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { delimiter, join } from "node:path";
+import { delimiter, dirname, join, resolve } from "node:path";
+
+/** @import { Duplex } from "node:stream" */
 
 /** The headless shell comes first, because it starts fastest. */
 const PROGRAMS = ["chromium-headless-shell", "chrome-headless-shell", "google-chrome", "chromium", "chromium-browser"];
@@ -12,6 +14,13 @@ const MACOS_PROGRAMS = ["Google Chrome", "Chromium"].map((name) => `/Application
 
 /** The limit on the resident memory of a page's process, in MiB. */
 export const MEMORY_MAX = 1024;
+
+/** Chromium's sandbox refuses root, so root starts the browser as `NOBODY`. */
+const IS_ROOT = process.getuid?.() === 0;
+/** The user and group ID that owns no files, by convention. */
+const NOBODY = 65534;
+/** The browser creates a socket about 60 bytes below the temporary folder, and a socket's path is limited to about 104. */
+const TEMPORARY_PATH_MAX = 40;
 
 const FLAGS = [
   "--headless",
@@ -37,12 +46,40 @@ const UNSAFE_FLAG = /(?<=\s)--?(no-sandbox|disable-(namespace|seccomp-filter)-sa
 /** Returns the path of the browser. Throws if there is none, or if it can't confine a solution here. */
 export function findChromium() {
   if (!["linux", "darwin"].includes(process.platform)) throw new Error("the grader can limit the browser's memory only on Linux and macOS");
-  if (process.getuid?.() === 0) throw new Error("its sandbox does not work for root; run the grader as an ordinary user");
   const folders = (process.env.PATH ?? "").split(delimiter).filter(Boolean);
   const paths = [...PROGRAMS.flatMap((name) => folders.map((folder) => join(folder, name))), ...MACOS_PROGRAMS];
   const path = process.env.CHROMIUM || paths.find(existsSync);
   if (!path) throw new Error("it is not installed; install Chrome or Chromium, or set CHROMIUM to its path");
-  return path;
+  // The browser starts in another folder, and for root, with another PATH.
+  return path.includes("/") ? resolve(path) : (folders.map((folder) => resolve(folder, path)).find(existsSync) ?? path);
+}
+
+/**
+ * Whether every user can reach a folder.
+ * @param {string} folder
+ * @returns {boolean}
+ */
+const isReachable = (folder) => (statSync(folder).mode & 0o001) !== 0 && (folder === "/" || isReachable(dirname(folder)));
+
+/** Creates a folder for a browser's profile, in the usual temporary folder if the browser can work there. */
+function createProfile() {
+  const usual = realpathSync(tmpdir());
+  const isUsable = Buffer.byteLength(usual) <= TEMPORARY_PATH_MAX && (!IS_ROOT || isReachable(usual));
+  const profile = mkdtempSync(join(isUsable ? usual : "/tmp", "grade-"));
+  if (IS_ROOT) chownSync(profile, NOBODY, NOBODY);
+  return profile;
+}
+
+/**
+ * Returns the user and the environment of a browser.
+ * @param {string} profile
+ */
+function confinement(profile) {
+  // Crash reports and sockets would otherwise outlive the profile.
+  const folders = { TMPDIR: profile, XDG_CONFIG_HOME: profile, XDG_CACHE_HOME: profile };
+  if (!IS_ROOT) return { env: { ...process.env, ...folders } };
+  // Root's environment may hold secrets, which every process of `nobody` could read.
+  return { uid: NOBODY, gid: NOBODY, env: { PATH: "/usr/local/bin:/usr/bin:/bin", HOME: profile, ...folders } };
 }
 
 /**
@@ -60,8 +97,9 @@ function residentMemory(id) {
 
 /** A browser with a temporary profile and no network. It emits the protocol's events by their names. */
 export class Chromium extends EventEmitter {
-  #profile = mkdtempSync(join(tmpdir(), "grade-"));
+  #profile = createProfile();
   #process;
+  #commands;
   #lastId = 0;
   /** The end of the browser's error output. */
   #log = "";
@@ -73,17 +111,18 @@ export class Chromium extends EventEmitter {
     this.#process = spawn(path, [...FLAGS, `--user-data-dir=${this.#profile}`], {
       detached: true,
       stdio: ["ignore", "ignore", "pipe", "pipe", "pipe"],
-      // Crash reports and sockets would otherwise outlive the profile.
-      env: { ...process.env, TMPDIR: this.#profile, XDG_CONFIG_HOME: this.#profile, XDG_CACHE_HOME: this.#profile },
+      cwd: this.#profile,
+      ...confinement(this.#profile),
     });
-    const [, , errors, commands, responses] = this.#process.stdio;
+    const [errors, commands, responses] = /** @type {Duplex[]} */ (this.#process.stdio.slice(2));
+    this.#commands = commands;
     errors.on("data", (text) => (this.#log = (this.#log + text).slice(-10_000)));
     // A broken pipe means that the browser has ended, which `ended` reports.
     for (const pipe of [commands, responses]) pipe.on("error", () => {});
     let partial = "";
     responses.setEncoding("utf8").on("data", (text) => {
       const messages = (partial + text).split("\0");
-      partial = messages.pop();
+      partial = messages.pop() ?? "";
       for (const message of messages.map((json) => JSON.parse(json))) {
         if (message.method) this.emit(message.method, message.params);
         else this.emit(`response ${message.id}`, message);
@@ -105,7 +144,7 @@ export class Chromium extends EventEmitter {
    */
   async send(method, params, sessionId) {
     const id = ++this.#lastId;
-    this.#process.stdio[3].write(`${JSON.stringify({ id, method, params, sessionId })}\0`);
+    this.#commands.write(`${JSON.stringify({ id, method, params, sessionId })}\0`);
     const { result, error } = await new Promise((resolve, reject) => {
       this.once(`response ${id}`, resolve);
       this.ended.then(reject);
@@ -137,16 +176,18 @@ export class Chromium extends EventEmitter {
 
   /** Returns the CPU time of the pages' processes in seconds, and the memory of the largest in MiB. */
   async usage() {
-    const renderers = (await this.send("SystemInfo.getProcessInfo")).processInfo.filter(({ type }) => type === "renderer");
+    /** @type {{ processInfo: { type: string, id: number, cpuTime: number }[] }} */
+    const { processInfo } = await this.send("SystemInfo.getProcessInfo");
+    const renderers = processInfo.filter(({ type }) => type === "renderer");
     const memory = Math.max(0, ...renderers.map(({ id }) => residentMemory(id)));
     return { seconds: renderers.reduce((sum, { cpuTime }) => sum + cpuTime, 0), memory };
   }
 
   async close() {
     try {
-      process.kill(-this.#process.pid, "SIGKILL");
+      if (this.#process.pid) process.kill(-this.#process.pid, "SIGKILL");
     } catch {
-      // The browser has ended already, or never started.
+      // The browser has ended already.
     }
     await this.ended;
     rmSync(this.#profile, { recursive: true, force: true, maxRetries: 5 });

@@ -1,0 +1,116 @@
+// Grades a class. `site-gen grade` writes these scripts, the exercise runtime and `request.json` to a temporary folder, and runs this one.
+
+import { readFileSync, rmSync } from "node:fs";
+import { constants } from "node:os";
+import { join } from "node:path";
+
+import { ProgressLog } from "./progress.mjs";
+import { formatCsv, resultOf } from "./report.mjs";
+import { INTERRUPTED, grade } from "./solution.mjs";
+import { findSolutions, printable, readSolution } from "./submissions.mjs";
+
+/**
+ * @import { Engine, Outcome } from "./engines.mjs"
+ * @import { Result } from "./report.mjs"
+ * @import { Job } from "./solution.mjs"
+ *
+ * @typedef {object} Request what `cli/grade.rs` writes
+ * @property {Engine} engine
+ * @property {string} model
+ * @property {{ file: string, code: string }} reference the exercise's own solution
+ * @property {string} submissions
+ * @property {number} seed
+ * @property {number} timeout
+ * @property {number} jobs
+ * @property {"json" | "csv"} format
+ */
+
+const FOLDER = import.meta.dirname;
+const INTERRUPTIONS = /** @type {const} */ (["SIGINT", "SIGTERM", "SIGHUP"]);
+
+/**
+ * Says why the outcome of the exercise's own solution makes the students' marks meaningless, if it does.
+ * @param {string} file
+ * @param {Outcome} outcome
+ */
+function faultOfReference(file, { status, message, tests = [] }) {
+  // An undecided test gives nobody a mark, so it can't give a wrong one.
+  if (status === "passed" || status === "unknown") return undefined;
+  if (status === "unfinished") return `the grader was interrupted before ${file} had passed`;
+  if (status === "timeout") return `${file} did not finish; raise --timeout, or shorten the tests\n  ${message}`;
+  const failed = tests.filter((test) => test.status === "failed");
+  if (failed.length === 0) return `${file} does not run with the model and the private tests\n  ${message}`;
+  const reasons = failed.map((test) => `\n  ${test.name}: ${printable(test.message ?? "")}`);
+  return `the exercise's own solution, ${file}, fails; fix it or the test${reasons.join("")}`;
+}
+
+/**
+ * Grades the exercise's own solution and the students' at the same time. Throws if the former fails. If a signal interrupts the
+ * grading, the solutions without a result are reported as unfinished.
+ * @param {Request} request
+ * @param {string[]} files
+ * @param {AbortController} controller
+ */
+async function gradeAll({ engine, model, seed, timeout, reference, submissions, jobs }, files, controller) {
+  /** @type {Job} */
+  const job = { engine, site: FOLDER, model, seed, timeout, signal: controller.signal };
+  using log = new ProgressLog(files.length);
+  /** @type {Result[]} */
+  const results = [];
+  const queue = files.entries();
+  const gradeStudents = async () => {
+    for (const [index, file] of queue) {
+      if (job.signal.aborted) return;
+      const read = () => readSolution(join(submissions, file));
+      results[index] = resultOf(file, await grade(job, read, (progress) => log.update(file, progress)));
+      log.finish(results[index]);
+    }
+  };
+  const others = Array.from({ length: jobs - 1 }, gradeStudents);
+
+  // A student's file may have the same path, relative to its own folder.
+  const label = "the exercise's own solution";
+  const read = () => reference.code;
+  const outcome = await grade(job, read, (progress) => log.update(label, progress));
+  const fault = faultOfReference(reference.file, outcome);
+  if (fault) controller.abort();
+  else log.finishReference(label);
+  if (outcome.status === "unknown") console.error(`warning: a test is undecided even for ${reference.file}: ${outcome.message}`);
+
+  await Promise.all([...others, gradeStudents()]);
+  if (fault) throw new Error(`no marks, because ${fault}`);
+  return { solutions: files.map((file, index) => results[index] ?? resultOf(file, INTERRUPTED)), tests: outcome.tests ?? [] };
+}
+
+async function main() {
+  const controller = new AbortController();
+  for (const signal of INTERRUPTIONS) {
+    process.on(signal, () => {
+      process.exitCode ??= 128 + constants.signals[signal];
+      controller.abort();
+    });
+  }
+
+  /** @type {Request} */
+  const request = JSON.parse(readFileSync(join(FOLDER, "request.json"), "utf8"));
+  const { seed, engine, format } = request;
+  const files = findSolutions(request.submissions);
+  console.error(`grading ${files.length} ${files.length === 1 ? "solution" : "solutions"} with ${engine}`);
+  const { solutions, tests } = await gradeAll(request, files, controller);
+
+  // A reader such as `head` may close the pipe early.
+  process.stdout.on("error", (/** @type {NodeJS.ErrnoException} */ error) => {
+    if (error.code !== "EPIPE") throw error;
+  });
+  process.stdout.write(format === "csv" ? formatCsv(solutions, tests) : `${JSON.stringify({ seed, engine, solutions }, null, 2)}\n`);
+}
+
+try {
+  await main();
+} catch (error) {
+  console.error(`error: ${/** @type {Error} */ (error).message}`);
+  process.exitCode ??= 2;
+} finally {
+  // This process has replaced the one that created the folder.
+  rmSync(FOLDER, { recursive: true, force: true });
+}
