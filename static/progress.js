@@ -66,21 +66,14 @@
   const titles = new Map([...links].map(([address, link]) => [address, link.textContent.trim()]));
   bookProgress.titles = titles;
   const cards = all('.module-card[data-page]');
-  const listedLinks = all('.prose :is(td, li) > a:not(nav a, [data-page])');
-  // Paths are compared without the suffix that depends on the site's URL style.
-  const barePath = ({ pathname }) => pathname.replace(/(\/index)?\.html$|\/$/, '');
-  const pathOf = (address) => barePath(new URL(`file:///${address}`));
-  const rootPath = barePath(location).slice(0, -pathOf(here).length || undefined);
 
   const mark = (host, word, className) => {
     host.querySelector(':scope > .state')?.remove();
     if (word) host.append(make('span', `state ${className}`, word));
   };
   const showTicks = (data) => {
-    const solved = new Set(Object.values(data.exercises).map((exercise) => exercise.passed === true && typeof exercise.page === 'string' && rootPath + pathOf(exercise.page)));
-    const solvedWord = (link) => solved.has(barePath(link)) && ` (${word('Solved')})`;
-    for (const [address, link] of links) mark(link, page(data, address).done ? ` (${word('done')})` : solvedWord(link), 'tick');
-    for (const link of listedLinks) mark(link, link.pathname !== location.pathname && link.host === location.host && solvedWord(link), 'tick');
+    for (const [address, link] of links) mark(link, page(data, address).done && ` (${word('done')})`, 'tick');
+    bookProgress.showSolved?.(data, links, mark);
     for (const card of cards) {
       const { page: address } = card.dataset;
       const { done, tasks } = page(data, address);
@@ -379,7 +372,7 @@
     if (data.last?.page !== here) save({ ...data, last: { page: here, id: '', text: '' } });
   }
 
-  // ---- what is rarely needed: following the author's edits, the index's panel, and saving, loading and clearing
+  // ---- what is rarely needed: following the author's edits, the index's panel, solved exercises, and saving, loading and clearing
 
   // The build replaces the name with that of the published file.
   let extras;
@@ -420,6 +413,7 @@
     if (panel) bookProgress.showPanel?.(panel, data, links, cards);
     if (still) bookProgress.showReview?.(still, data, markOf, hasBegun);
   };
+  const needsExtras = (data) => data.isOutdated || ((panel ?? still) && data.hasBegun) || Object.values(data.exercises).some(({ page }) => page);
   // The fingerprints are stored at once, because the author's next edit starts from this version.
   const start = () => {
     const data = load();
@@ -427,17 +421,18 @@
     // `edits.js` needs the former titles.
     if (!data.isOutdated) for (const [address, record] of entries(data.pages)) if (record.current) record.title = titles.get(address);
     if (entries(bookProgress.format(data).fingerprints).length) save(data);
-    return data.isOutdated || ((panel ?? still) && data.hasBegun);
+    return needsExtras(data);
   };
   // A new title adopts the progress of the last one that this URL had. A new `progress_key` is a new course.
   const former = !ownKey && bookProgress.readKey(`books:${root}`)?.[0];
   if (!former && all('#_reader, #_finish, [data-progress-page], [data-backup], [data-demo]').length) bookProgress.write({ books: [book] }, root);
   if (start() || (former && former !== book)) loadExtras().then(() => bookProgress.adopt(root)).then(start);
   const refresh = (hasChangedElsewhere) => {
-    show(load(hasChangedElsewhere));
-    if (panel) loadExtras().then(() => show(load()));
+    const data = load(hasChangedElsewhere);
+    show(data);
+    if (needsExtras(data)) loadExtras().then(() => show(load()));
   };
   addEventListener('storage', ({ key }) => (key?.endsWith(`:${book}`) ?? true) && refresh(true));
-  addEventListener('exercise-solved', () => show(load()));
+  addEventListener('exercise-solved', () => refresh());
   addEventListener('pageshow', (event) => event.persisted && refresh());
 })();

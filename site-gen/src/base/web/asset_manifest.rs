@@ -80,6 +80,7 @@ pub(crate) const PROGRESS_EXTRAS: ThemeAsset = ThemeAsset {
         "progress/edits.js",
         "progress/panel.js",
         "progress/review.js",
+        "progress/solved.js",
         "progress/file.js",
     ],
 };
