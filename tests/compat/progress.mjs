@@ -37,6 +37,7 @@ function open(storage) {
       querySelectorAll: (/** @type {string} */ selector) => (selector.startsWith("figure[data-demo]") ? figures : []),
       getElementById: () => null,
       createElement: () => ({}),
+      head: { append() {} },
     },
   };
   return { store: runInNewContext(`${script}\nbookProgress`, page), figures };
