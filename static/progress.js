@@ -4,7 +4,7 @@
 (() => {
   const word = bookSay;
   const all = (selector, root = document) => [...root.querySelectorAll(selector)];
-  const { book, ownKey } = document.documentElement.dataset;
+  const { book } = document.documentElement.dataset;
   const { page: here } = document.body.dataset;
   const { load, save, pageRecord, locateSlot } = bookProgress;
   const scriptUrl = document.currentScript.src;
@@ -423,10 +423,11 @@
     if (entries(bookProgress.format(data).fingerprints).length) save(data);
     return needsExtras(data);
   };
-  // A new title adopts the progress of the last one that this URL had. A new `progress_key` is a new course.
-  const former = !ownKey && bookProgress.readKey(`books:${root}`)?.[0];
-  if (!former && all('#_reader, #_finish, [data-progress-page], [data-backup], [data-demo]').length) bookProgress.write({ books: [book] }, root);
-  if (start() || (former && former !== book)) loadExtras().then(() => bookProgress.adopt(root)).then(start);
+  // If this URL had another key on the last visit, `adopt` decides whether its progress carries over.
+  const books = bookProgress.readKey(`books:${root}`) ?? [book];
+  const isSameKey = books[0] === book;
+  if (isSameKey && all('#_reader, #_finish, [data-progress-page], [data-backup], [data-demo]').length) bookProgress.write({ books, course: book }, root);
+  if (start() || !isSameKey) loadExtras().then(() => bookProgress.adopt(root)).then(start);
   const refresh = (hasChangedElsewhere) => {
     const data = load(hasChangedElsewhere);
     show(data);

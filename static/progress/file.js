@@ -186,13 +186,23 @@
   };
 
   /**
+   * Whether the author has set a new `progress_key` since the reader's last visit, which starts a new course.
+   * A site of 0.11 stored no `course`. Its author was free to change the key, so its progress still carries over.
+   * @param {string} root
+   */
+  const isNewCourse = (root) => {
+    const [former] = booksAt(root);
+    return "ownKey" in document.documentElement.dataset && former !== book && store.readKey(`course:${root}`) === former;
+  };
+
+  /**
    * Adds the progress that the site stored under its former title, if it has a new one.
    * @param {string} root
    */
   const adopt = (root) => {
-    const books = booksAt(root);
+    const books = isNewCourse(root) ? [book] : booksAt(root);
     const [former] = books;
-    if (former !== book && !document.documentElement.dataset.ownKey) {
+    if (former !== book) {
       // What this or another site left under the title lives on under its next one, unless somebody has added to it since.
       const isLeftOver = store.readKey(`adopted:${book}`) === checksum(book) && !isCurrentBook(book);
       if (isLeftOver) store.save(store.parse(), true);
@@ -200,7 +210,7 @@
       store.write({ adopted: checksum(former) }, former);
       localStorage.removeItem(`adopted:${book}`);
     }
-    store.write({ books: [...new Set([book, ...books])] }, root);
+    store.write({ books: [...new Set([book, ...books])], course: book }, root);
   };
 
   Object.assign(store, { actions, adopt });

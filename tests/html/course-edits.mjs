@@ -617,8 +617,21 @@ test("another module at a URL is not done, but a rewritten or restored one is", 
   assert.equal(await reader.look(), "-!");
 });
 
+const keyed = (key) => ({ [HIVES]: FIRST, "site.toml": `title = "Bees"\nprogress_key = "${key}"` });
+
+test("progress that 0.11 stored still follows a new progress_key, as its manual promised", async (context) => {
+  const reader = await student(context, { files: keyed("spring") });
+  await reader.tab.evaluate(() => {
+    const released = /^(progress|answers|exercises|fingerprints|books):/;
+    for (const key of Object.keys(localStorage)) if (!released.test(key)) localStorage.removeItem(key);
+  });
+  await reader.publish(keyed("summer"));
+  assert.equal(await reader.look(), "rwx.!");
+  await reader.publish(keyed("fall"));
+  assert.equal(await reader.look(), "--..");
+});
+
 test("a new progress_key starts a new course, and the former one keeps its progress", async (context) => {
-  const keyed = (key) => ({ [HIVES]: FIRST, "site.toml": `title = "Bees"\nprogress_key = "${key}"` });
   const reader = await student(context, { files: keyed("spring") });
   await reader.publish(keyed("Bees"));
   assert.equal(await reader.look(), "--..");
