@@ -1,6 +1,6 @@
 // Grades a class. `site-gen grade` writes these scripts, the exercise runtime and `request.json` to a temporary folder, and runs this one.
 
-import { readFileSync, rmSync } from "node:fs";
+import { existsSync, readFileSync, rmSync } from "node:fs";
 import { constants } from "node:os";
 import { join } from "node:path";
 
@@ -26,6 +26,7 @@ import { findSolutions, printable, readSolution } from "./submissions.mjs";
  */
 
 const FOLDER = import.meta.dirname;
+const REQUEST = join(FOLDER, "request.json");
 const INTERRUPTIONS = /** @type {const} */ (["SIGINT", "SIGTERM", "SIGHUP"]);
 
 /**
@@ -82,7 +83,8 @@ async function gradeAll({ engine, model, seed, timeout, reference, submissions, 
   return { solutions: files.map((file, index) => results[index] ?? resultOf(file, INTERRUPTED)), tests: outcome.tests ?? [] };
 }
 
-async function main() {
+/** @param {Request} request */
+async function main(request) {
   const controller = new AbortController();
   for (const signal of INTERRUPTIONS) {
     process.on(signal, () => {
@@ -91,8 +93,6 @@ async function main() {
     });
   }
 
-  /** @type {Request} */
-  const request = JSON.parse(readFileSync(join(FOLDER, "request.json"), "utf8"));
   const { seed, engine, format } = request;
   const files = findSolutions(request.submissions);
   console.error(`grading ${files.length} ${files.length === 1 ? "solution" : "solutions"} with ${engine}`);
@@ -105,8 +105,14 @@ async function main() {
   process.stdout.write(format === "csv" ? formatCsv(solutions, tests) : `${JSON.stringify({ seed, engine, solutions }, null, 2)}\n`);
 }
 
+// Only the temporary folder has a request. Any other, such as that of the sources, must not be deleted below.
+if (!existsSync(REQUEST)) {
+  console.error("error: this script is part of site-gen; run `site-gen grade EXERCISE SUBMISSIONS` instead");
+  process.exit(2);
+}
+
 try {
-  await main();
+  await main(JSON.parse(readFileSync(REQUEST, "utf8")));
 } catch (error) {
   console.error(`error: ${/** @type {Error} */ (error).message}`);
   process.exitCode ??= 2;

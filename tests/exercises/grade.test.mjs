@@ -327,6 +327,15 @@ test("a spreadsheet gets each test's points, from files as people save them, wha
   ]);
 });
 
+test("the grader's script, run by hand, names the command and deletes nothing", () => {
+  const copy = join(folderWith({}), "grader");
+  cpSync(join(import.meta.dirname, "../../site-gen/grader"), copy, { recursive: true });
+  const files = readdirSync(copy);
+  const { status, stderr } = spawnSync(process.execPath, [join(copy, "main.mjs"), "--help"], { encoding: "utf8" });
+  assert.deepEqual([status, readdirSync(copy)], [2, files]);
+  assert.match(stderr, /run `site-gen grade/);
+});
+
 test("a test without a verdict leaves its cell and the total blank, and names stay text", () => {
   const tests = [0.1, 0.2].map((points) => ({ name: "-", points }));
   const row = (file, ...statuses) => ({ file, status: "any", tests: statuses.map((status) => ({ status })) });
