@@ -40,12 +40,15 @@ export class ProgressLog {
   }
 
   /** @param {Result} result */
-  finish({ file, status, passed, tests }) {
+  finish({ file, status, message, line, passed, tests }) {
     this.#running.delete(file);
     const score = tests.length > 0 ? ` (${passed} of ${tests.length} tests passed)` : "";
-    const line = `[${++this.#finished}/${this.#count}] ${printable(file)}: ${status}${score}`;
-    if (this.#held) this.#held.push(line);
-    else console.error(line);
+    // The CSV has no column that says why a row is blank.
+    const place = line ? `line ${line}: ` : "";
+    const reason = status === "error" ? `\n      ${place}${printable(message)}` : "";
+    const report = `[${++this.#finished}/${this.#count}] ${printable(file)}: ${status}${score}${reason}`;
+    if (this.#held) this.#held.push(report);
+    else console.error(report);
   }
 
   /** @param {string} file the exercise's own solution */

@@ -17,6 +17,15 @@ function listFiles(folder, prefix = "") {
 }
 
 /**
+ * Decodes UTF-8, or else UTF-16 with a byte order mark, which Notepad and Windows PowerShell can write.
+ * @param {Buffer} bytes
+ */
+function decode(bytes) {
+  const encoding = { fffe: "utf-16le", feff: "utf-16be" }[bytes.toString("hex", 0, 2)] ?? "utf-8";
+  return new TextDecoder(encoding).decode(bytes);
+}
+
+/**
  * Reads a solution, which must be a regular file: a link could lead to the teacher's solution, and a named pipe may never end.
  * @param {string} path
  */
@@ -28,7 +37,7 @@ export function readSolution(path) {
   try {
     const stats = fstatSync(file);
     if (!stats.isFile()) throw irregular;
-    return stats.size > CODE_BYTES_MAX ? undefined : new TextDecoder().decode(readFileSync(file));
+    return stats.size > CODE_BYTES_MAX ? undefined : decode(readFileSync(file));
   } finally {
     closeSync(file);
   }
@@ -40,9 +49,11 @@ export function readSolution(path) {
  */
 export function findSolutions(folder) {
   const files = listFiles(folder).sort();
-  for (const name of files.filter((name) => !name.endsWith(".js")))
-    console.error(`skipped ${printable(name)}: not a .js file or a regular folder`);
-  const solutions = files.filter((name) => name.endsWith(".js"));
+  const solutions = [];
+  for (const name of files) {
+    if (/\.js$/i.test(name)) solutions.push(name);
+    else console.error(`skipped ${printable(name)}: not a .js file or a regular folder`);
+  }
   if (solutions.length === 0) throw new Error(`${folder} has no .js files`);
   return solutions;
 }

@@ -327,6 +327,21 @@ test("a spreadsheet gets each test's points, from files as people save them, wha
   ]);
 });
 
+test("solutions are graded as Windows saves them, and a blank row gets a reason", inAnyEngine, () => {
+  const cwd = folderWith({ "class/ANN.JS": CORRECT, "class/dan.js": "\nfunction double( {{" });
+  const utf16 = Buffer.from(`\ufeff${CORRECT}\r\n`, "utf16le");
+  writeFileSync(join(cwd, "class/ben.js"), utf16);
+  writeFileSync(join(cwd, "class/cara.js"), utf16.swap16());
+  const { stdout, stderr } = runGrader(cwd, ["--engine", ENGINES[0], "--format", "csv"]);
+  assert.deepEqual(stdout.split("\n").slice(1, -1), [
+    "ANN.JS,passed,1,1,1,3",
+    "ben.js,passed,1,1,1,3",
+    "cara.js,passed,1,1,1,3",
+    "dan.js,error,,,,",
+  ]);
+  assert.match(stderr, /dan\.js: error\n +line 2: SyntaxError/);
+});
+
 test("the grader's script, run by hand, names the command and deletes nothing", () => {
   const copy = join(folderWith({}), "grader");
   cpSync(join(import.meta.dirname, "../../site-gen/grader"), copy, { recursive: true });
