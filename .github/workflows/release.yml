@@ -83,6 +83,11 @@ jobs:
           apt_install nodejs npm
           install_node
           echo "$tools/bin" >>"$GITHUB_PATH"
+      # `site-gen grade` refuses the older Node.js that these runners have.
+      - uses: actions/setup-node@v6
+        if: runner.os != 'Linux'
+        with:
+          node-version: 26
       - name: Build and check the archive
         run: |
           archive=$(bash .ci/archive --target "$ARCHIVE_TARGET" archives)
