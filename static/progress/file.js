@@ -54,14 +54,15 @@
   const summarize = (data, tools) => {
     const isBesideExercise = "backup" in tools.dataset;
     const pages = Object.values(data.pages).map(withoutCopied);
-    const count = (/** @type {"marks" | "tasks"} */ part) => pages.flatMap((page) => Object.values(page[part]).filter(Boolean)).length;
+    const count = (/** @type {Record<string, SlotValue>[]} */ parts) =>
+      parts.flatMap(Object.values).filter((value) => value && value !== "seen").length;
     const part = (/** @type {string} */ text, /** @type {number} */ count, showsZero = !isBesideExercise) =>
       count || showsZero ? [word(text, { count })] : [];
     const solved = Object.values(data.missions).join(" ").split(" ").filter(Boolean);
     return [
       ...part("{count} module done|{count} modules done", pages.filter((page) => page.done).length),
-      ...part("{count} answer|{count} answers", count("marks") + Object.keys(data.answers).length),
-      ...part("{count} task|{count} tasks", count("tasks")),
+      ...part("{count} answer|{count} answers", count([data.answers, ...pages.map((page) => page.marks)])),
+      ...part("{count} task|{count} tasks", count(pages.map((page) => page.tasks))),
       ...part("{count} mission|{count} missions", solved.length, false),
       ...part("{count} exercise|{count} exercises", Object.keys(data.exercises).length, isBesideExercise),
     ].join(", ");
@@ -185,11 +186,21 @@
   };
 
   /**
+   * Whether the author has set a new `progress_key` since the reader's last visit, which starts a new course.
+   * A site of 0.11 stored no `course`. Its author was free to change the key, so its progress still carries over.
+   * @param {string} root
+   */
+  const isNewCourse = (root) => {
+    const [former] = booksAt(root);
+    return "ownKey" in document.documentElement.dataset && former !== book && store.readKey(`course:${root}`) === former;
+  };
+
+  /**
    * Adds the progress that the site stored under its former title, if it has a new one.
    * @param {string} root
    */
   const adopt = (root) => {
-    const books = booksAt(root);
+    const books = isNewCourse(root) ? [book] : booksAt(root);
     const [former] = books;
     if (former !== book) {
       // What this or another site left under the title lives on under its next one, unless somebody has added to it since.
@@ -199,7 +210,7 @@
       store.write({ adopted: checksum(former) }, former);
       localStorage.removeItem(`adopted:${book}`);
     }
-    store.write({ books: [...new Set([book, ...books])] }, root);
+    store.write({ books: [...new Set([book, ...books])], course: book }, root);
   };
 
   Object.assign(store, { actions, adopt });

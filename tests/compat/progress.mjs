@@ -36,6 +36,8 @@ function open(storage) {
       addEventListener() {},
       querySelectorAll: (/** @type {string} */ selector) => (selector.startsWith("figure[data-demo]") ? figures : []),
       getElementById: () => null,
+      createElement: () => ({}),
+      head: { append() {} },
     },
   };
   return { store: runInNewContext(`${script}\nbookProgress`, page), figures };
