@@ -18,7 +18,7 @@ jobs:
       # Chromium needs more shared memory than the default, and the tests leave processes for an init to reap.
       options: --init --shm-size 2g
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       - run: git config --system --add safe.directory '*'
       - name: Install the toolchain in rust-toolchain.toml
         run: rustup toolchain install
@@ -43,7 +43,7 @@ jobs:
     steps:
       # The fixtures are compared byte for byte.
       - run: git config --global core.autocrlf false
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       - name: Install the toolchain in rust-toolchain.toml
         run: rustup toolchain install
       - name: Cache compiled dependencies

@@ -18,7 +18,7 @@ jobs:
       contents: read
       pages: read
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           # The generator reads the pages' Git history.
           fetch-depth: 0

@@ -11,7 +11,7 @@ jobs:
   version:
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       - if: github.ref_type == 'tag'
         run: bash .ci/check-tag "$GITHUB_REF_NAME"
   # GitHub stops a job after six hours, and the whole tier can take longer. Each job also runs its steps' prerequisites.
@@ -35,7 +35,7 @@ jobs:
       # Chromium needs more shared memory than the default, and the tests leave processes for an init to reap.
       options: --init --shm-size 2g
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           # `.ci/check-install` installs from this repository, which Cargo cannot do with a shallow clone.
           fetch-depth: 0
@@ -69,7 +69,7 @@ jobs:
         shell: bash
     steps:
       - run: git config --global core.autocrlf false
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       - name: Install the toolchain in rust-toolchain.toml
         run: rustup toolchain install
       - name: Install the C compiler and Node.js

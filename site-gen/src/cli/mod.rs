@@ -378,7 +378,9 @@ fn show_report(
             };
             let is_only_strict = report.failed(strict) && !report.failed(false);
             let cause = if is_only_strict { "; `--strict` treats warnings as errors" } else { "" };
-            let release = next_release.as_ref().map_or_default(|date| format!("; rebuild on {date} for the next release"));
+            let release = next_release
+                .as_ref()
+                .map_or_default(|date| format!("; rebuild on {date} for the next release"));
             print_stderr(&format!("{}: {outcome}{cause}{withheld}{release}", counts.join(", ")));
         }
         Format::Json => {

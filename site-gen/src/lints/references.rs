@@ -10,7 +10,8 @@ use crate::site::{AnchorState, Page, Site, Target};
 
 pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
     let labels = LazyCell::new(|| Labels::of(site));
-    let captions = || site.pages.iter().flat_map(|page| &page.document).flat_map(|document| &document.captions);
+    let captions =
+        || site.pages.iter().flat_map(|page| &page.document).flat_map(|document| &document.captions);
     // Elsewhere, a word such as `@def-con` is probably a user's name.
     let is_textbook = LazyCell::new(|| {
         site.has_chapters() || captions().any(|caption| matches!(caption.kind, CaptionKind::Block(_)))
@@ -42,8 +43,10 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
                         None => warning.hint("add the label, or write `\\@` to keep the text"),
                     }
                 }
-                Unresolved::Missing | Unresolved::Private => warning("its label is in text that is not public")
-                    .hint("move the reference into that text, or the numbered item out of it"),
+                Unresolved::Missing | Unresolved::Private => {
+                    warning("its label is in text that is not public")
+                        .hint("move the reference into that text, or the numbered item out of it")
+                }
             });
         }
     }
@@ -54,9 +57,13 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
 fn unnamed_targets(site: &Site, source: &Page, document: &Document) -> Vec<Diagnostic> {
     let mut found = Vec::new();
     for reference in document.references.iter().filter(|it| it.mention.is_none() && it.heading.is_none()) {
-        let Some(Target::Page { page, anchor: Some(anchor) }) = source.targets.get(reference.link) else { continue };
+        let Some(Target::Page { page, anchor: Some(anchor) }) = source.targets.get(reference.link) else {
+            continue;
+        };
         let page = &site.pages[*page];
-        let Some(target) = page.document.as_ref().filter(|_| anchor.state == AnchorState::Found) else { continue };
+        let Some(target) = page.document.as_ref().filter(|_| anchor.state == AnchorState::Found) else {
+            continue;
+        };
 
         let cause = match target.caption_with_id(&anchor.id) {
             Some(caption) if !source.may_refer(reference, page, caption) => "is not public",
@@ -64,7 +71,9 @@ fn unnamed_targets(site: &Site, source: &Page, document: &Document) -> Vec<Diagn
             _ => continue,
         };
         let message = format!("this link has no text, and `#{}` {cause}", anchor.id);
-        found.push(document.warning("link-syntax", reference.span.clone(), message).hint("write the link's text"));
+        found.push(
+            document.warning("link-syntax", reference.span.clone(), message).hint("write the link's text"),
+        );
     }
     found
 }

@@ -117,7 +117,9 @@ impl Dialect {
         let is_like_tex = inside.contains(['\\', '^']) || inside.starts_with(['\n', '\r']);
         let leaves_paragraph = inside.contains("\n\n") || inside.contains("\n\r\n");
         let is_tight = inside.trim() == inside && !inside.contains('\n');
-        let is_formula = is_tight || is_like_tex || delimiter == "$$" && self.has_formulas;
+        let fills_lines = before.trim_matches(['>', ' ', '\t']).is_empty()
+            && after.lines().next().is_none_or(|rest| rest.trim().is_empty());
+        let is_formula = is_tight || is_like_tex || delimiter == "$$" && (self.has_formulas || fills_lines);
         if leaves_paragraph || inside.contains('`') || !is_formula {
             return None;
         }

@@ -56,9 +56,9 @@ mod text;
 mod tree;
 
 pub(crate) use abbreviations::definition as abbreviation_definition;
+pub(crate) use anchors::block_kinds::BlockKind;
 pub(crate) use body::words;
 pub(crate) use body::{WikiFault, WikiTarget};
-pub(crate) use anchors::block_kinds::BlockKind;
 pub(crate) use captions::{Caption, CaptionKind, Reference};
 pub(crate) use components::{
     COMPONENT_FOLDERS, ComponentTemplates, PageValues, Traced, refer_to_theme, written_headings,

@@ -11,8 +11,8 @@ use super::source::code::{Code, Nesting};
 use super::text::title_of_file;
 use super::tree::{Packed, descendants};
 use super::{
-    DEPTH_MAX, Dialect, Document, Fence, FrontMatter, IdStyle, Included, Kind, Link, Node, PageInputs, Problem,
-    Source, body, foreign, front_matter, passes, prepare, structure, unescaped, with_emoji,
+    DEPTH_MAX, Dialect, Document, Fence, FrontMatter, IdStyle, Included, Kind, Link, Node, PageInputs,
+    Problem, Source, body, foreign, front_matter, passes, prepare, structure, unescaped, with_emoji,
 };
 use crate::base::caching::hash::{Key, Parts};
 use crate::base::catalog::Catalog;
@@ -72,6 +72,10 @@ pub(crate) fn parse_for_site(
         front_matter::tolerate(&text[..markdown_start], &mut problems);
     }
 
+    if options.dialect.tool.is_none() {
+        problems.extend(heading_in_front_matter(path, text, markdown_start));
+    }
+
     let opening = opening(&front_matter, options.dialect);
     let lists_pages = lists_pages(path, text, markdown_start, &front_matter, options.dialect);
     let context =
@@ -114,17 +118,16 @@ pub(crate) fn parse_for_site(
     let question_ids = question_ids::attach(&nodes, &body.question_ids, &mut misplaced);
     problems.extend(misplaced.iter().map(|problem| problem.diagnostic(path, place)));
 
-    let has_formula = descendants(&nodes)
-        .chain(descendants(&body.title_nodes))
-        .any(|node| matches!(node.kind, Kind::Math(_)));
+    let contents = Contents::of(&nodes);
 
     Document {
         path: path.clone(),
         title,
         frozen_title,
-        has_formula,
-        has_summary: descendants(&nodes).any(|node| matches!(node.kind, Kind::Summary(_))),
-        has_blocks: descendants(&nodes).any(Node::is_block),
+        has_formula: contents.formula || Contents::of(&body.title_nodes).formula,
+        has_summary: contents.summary,
+        has_blocks: contents.block,
+        has_html_headings: contents.html_heading,
         title_nodes: body.title_nodes,
         title_id: body.title_id,
         has_html_title,
@@ -165,6 +168,28 @@ pub(crate) fn parse_for_site(
     }
 }
 
+/// The kinds of node that later stages ask about, so that they needn't decode every body.
+#[derive(Default)]
+struct Contents {
+    formula: bool,
+    summary: bool,
+    block: bool,
+    html_heading: bool,
+}
+
+impl Contents {
+    fn of(nodes: &[Node]) -> Self {
+        let mut found = Self::default();
+        for node in descendants(nodes) {
+            found.formula |= matches!(node.kind, Kind::Math(_));
+            found.summary |= matches!(node.kind, Kind::Summary(_));
+            found.block |= node.is_block();
+            found.html_heading |= node.html_heading().is_some();
+        }
+        found
+    }
+}
+
 /// A page's title, and the facts about its source that [`Document`] records.
 struct Title {
     text: String,
@@ -183,6 +208,9 @@ impl Title {
         has_raw_title: bool,
     ) -> Self {
         let has_late_h1 = body.has_late_h1 && body.title().is_some();
+        // Readers' progress may be stored under the text of an `<h1>` that follows other sections.
+        let late_text =
+            structure::late_raw_title(&body.nodes).filter(|_| !has_late_h1 && front_matter.title.is_none());
         let written = if has_late_h1 { None } else { written_title(body, has_raw_title) };
         let has_html_title = has_raw_title && written.is_some() && dialect.tool.is_some();
 
@@ -193,6 +221,8 @@ impl Title {
         if body.title_nodes.is_empty() {
             body.title_nodes.push(Kind::Text(text.clone()).into());
         }
+        let frozen_text =
+            late_text.filter(|_| has_raw_title || body.title().is_none()).unwrap_or(frozen_text);
         Self { text, frozen_text, has_html_title, has_late_h1 }
     }
 }
@@ -208,6 +238,21 @@ fn glossary_definitions(
     } else {
         Vec::new()
     }
+}
+
+/// Reports front matter that is only one comment, because it is probably a heading between two rules.
+fn heading_in_front_matter(path: &SourcePath, text: &str, markdown_start: usize) -> Option<Diagnostic> {
+    let inside = text[..markdown_start].trim().strip_circumfix("---", "---")?.trim();
+    if inside.contains('\n') || !inside.starts_with('#') || !inside.trim_start_matches('#').starts_with(' ') {
+        return None;
+    }
+    let start = text.find(inside)?;
+    let message = "this line is omitted, because it is a comment in front matter; if it is a heading, remove the `---` above it";
+    Some(
+        Diagnostic::warning("front-matter", path.as_str(), message)
+            .at(text, start..start + inside.len())
+            .note(),
+    )
 }
 
 /// Whether an `<h1>` tag precedes the first heading and the first code block.

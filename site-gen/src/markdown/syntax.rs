@@ -39,6 +39,8 @@ pub struct Syntax {
     pub(crate) lenient_front_matter: bool,
     /// Liquid's tags for links and code, and kramdown's attributes for callouts and the table of contents.
     pub(crate) liquid: bool,
+    /// As in kramdown, `$$…$$` is displayed only if it is a block of its own.
+    pub(crate) inline_double_dollars: bool,
     /// Card components and shortcodes are displayed as cards rather than as plain text.
     pub(crate) cards: bool,
 }

@@ -83,6 +83,12 @@ impl Watcher {
         let changes = watcher.sender.clone();
 
         let report = move |event: notify::Result<notify::Event>| {
+            // No event is lost in a folder that can't be read, and a build can't use it either.
+            if let Err(notify::Error { kind: notify::ErrorKind::Io(error), .. }) = &event
+                && error.kind() == std::io::ErrorKind::PermissionDenied
+            {
+                return;
+            }
             let Some(event) = event.ok().filter(|event| !event.need_rescan()) else {
                 let _ = changes.send(Event::Lost);
                 return;

@@ -1,6 +1,7 @@
 //! Tests how a page's Markdown becomes HTML.
 
 mod admonitions;
+mod as_written;
 mod attributes;
 mod code_blocks;
 mod code_detection;

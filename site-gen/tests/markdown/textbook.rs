@@ -77,7 +77,8 @@ fn a_block_works_in_any_container_and_with_windows_line_endings() {
 
 #[test]
 fn a_question_in_a_block_is_graded() {
-    let question = "How many?\n\n- 2\n- 3\n\n<details><summary>Answer</summary>\n\nCorrect answer: 3\n\n</details>";
+    let question =
+        "How many?\n\n- 2\n- 3\n\n<details><summary>Answer</summary>\n\nCorrect answer: 3\n\n</details>";
     let inner = format!("::: exercise {{#exr-a}}\n{question}\n:::");
     let site = sheet("", &[question, &format!("::::  proof\n{inner}\n\n{question}\n::::"), question]);
     let html = article(&site, "a/index.html");
@@ -87,7 +88,11 @@ fn a_question_in_a_block_is_graded() {
 
 #[test]
 fn a_solution_is_folded_and_its_items_leave_the_public_numbers_alone() {
-    let blocks = ["::: solution\n::: lemma {#lem-step}\nHIDDEN\n:::\n:::", "::: lemma {#lem-main}\nA.\n:::", "By @lem-main."];
+    let blocks = [
+        "::: solution\n::: lemma {#lem-step}\nHIDDEN\n:::\n:::",
+        "::: lemma {#lem-main}\nA.\n:::",
+        "By @lem-main.",
+    ];
     let released = sheet("solutions = true", &blocks);
     assert_contains(&text(&released, "a"), &["Lemma S1", "By Lemma 1."]);
     assert_contains(article(&released, "a/index.html"), &["<details><summary class=\"textbook-title\">"]);
@@ -110,12 +115,18 @@ fn a_chapter_is_the_stated_number_or_else_the_position_among_the_planned_pages()
         ("more/f.md", page("# Clocks", "f")),
     ];
     let site = course(CHAPTERS, &Vec::from_iter(pages.iter().map(|(name, text)| (*name, text.as_str()))));
-    assert_contains(&text(&site, "a"), &["Theorem 1.1", "See Theorem 3.1, Theorem 7.1 and Theorem 1.1 in “Clocks”."]);
+    assert_contains(
+        &text(&site, "a"),
+        &["Theorem 1.1", "See Theorem 3.1, Theorem 7.1 and Theorem 1.1 in “Clocks”."],
+    );
 }
 
 #[test]
 fn a_reference_to_another_page_agrees_with_search_the_printable_page_and_the_copy() {
-    let site = course(CHAPTERS, &[("a.md", &format!("# A\n\n{QUORUM}\n")), ("b.md", "# B\n\nBy @def-quorum就是.\n")]);
+    let site = course(
+        CHAPTERS,
+        &[("a.md", &format!("# A\n\n{QUORUM}\n")), ("b.md", "# B\n\nBy @def-quorum就是.\n")],
+    );
     assert_eq!(site.report.diagnostics, []);
     assert_contains(&text(&site, "b"), &["By Definition 1.1就是."]);
     assert_contains(&file_text(&site, "all/index.html"), &["def-quorum\">Definition 1.1</a>"]);
@@ -129,7 +140,8 @@ fn a_reference_to_another_page_agrees_with_search_the_printable_page_and_the_cop
 #[test]
 fn a_reference_that_shows_nothing_is_reported() {
     let owner = format!("# Owner\n\n{QUORUM}\n");
-    let page = "# A\n\n@def-quorum\n\n@def-quorom\n\n<div id=\"loam\">Loam</div>\n\n[](#loam) @def-org/package\n";
+    let page =
+        "# A\n\n@def-quorum\n\n@def-quorom\n\n<div id=\"loam\">Loam</div>\n\n[](#loam) @def-org/package\n";
     let site = course("", &[("a.md", page), ("b.md", &owner), ("c.md", &owner.replace("Owner", "Other"))]);
     assert_eq!(place(reported(&site, Severity::Warning, "both `b.md` and `c.md`")).0, 3);
     let missing = reported(&site, Severity::Warning, "nothing is numbered");
@@ -143,16 +155,27 @@ fn a_reference_that_shows_nothing_is_reported() {
 fn a_preview_has_neither_a_solution_nor_the_text_of_an_unlisted_page() {
     let exercise = ":::: exercise {#exr-a}\nTask.\n\n::: solution\nKey.\n:::\n::::";
     for (header, is_previewed) in [("", true), ("---\nunlisted: true\n---\n", false)] {
-        let site = course(CHAPTERS, &[("a.md", &format!("{header}# A\n\n{exercise}\n")), ("b.md", "# B\n\nDo @exr-a.\n")]);
+        let site = course(
+            CHAPTERS,
+            &[("a.md", &format!("{header}# A\n\n{exercise}\n")), ("b.md", "# B\n\nDo @exr-a.\n")],
+        );
         let html = article(&site, "b/index.html");
-        assert_eq!([html.contains("data-preview=\"_item-"), html.contains("Task.")], [is_previewed; 2], "{html}");
+        assert_eq!(
+            [html.contains("data-preview=\"_item-"), html.contains("Task.")],
+            [is_previewed; 2],
+            "{html}"
+        );
         assert_lacks(html, &["Key."]);
     }
 }
 
 #[test]
 fn only_a_page_with_blocks_or_a_handout_links_their_styles() {
-    let pages = [("a.md", "# A\n"), ("b.md", "---\nhandout: true\n---\n# B\n"), ("c.md", "---\nhandout: c.pdf\n---\n# C\n")];
+    let pages = [
+        ("a.md", "# A\n"),
+        ("b.md", "---\nhandout: true\n---\n# B\n"),
+        ("c.md", "---\nhandout: c.pdf\n---\n# C\n"),
+    ];
     let site = course("", &pages);
     let is_linked = |page: &str| file_text(&site, &format!("{page}/index.html")).contains("assets/textbook-");
     assert_eq!(["a", "b", "c"].map(is_linked), [false, true, false]);
@@ -168,9 +191,11 @@ fn an_incremental_build_equals_a_cold_one_after_random_edits() {
         let mut label = || format!("def-{}", rng.random_range(0..5));
         let body = format!("::: {{#{}}}\nStep {step}, by @{}.\n:::\n\nSee @{}.\n", label(), label(), label());
         let body = if rng.random_bool(0.5) { format!(":::: solution\n{body}::::\n") } else { body };
-        let header = ["", "order: 1\n", "publishDate: 2999-01-01\n", "solutions: 2999-01-01\n"][rng.random_range(0..4)];
+        let header = ["", "order: 1\n", "publishDate: 2999-01-01\n", "solutions: 2999-01-01\n"]
+            [rng.random_range(0..4)];
         let name = rng.random_range('a'..='d');
-        project.write(&format!("content/{name}.md"), &format!("---\ntitle: Page {name}\n{header}---\n\n{body}"));
+        project
+            .write(&format!("content/{name}.md"), &format!("---\ntitle: Page {name}\n{header}---\n\n{body}"));
 
         let warm = builder.generate(&project.options(), &Silent).unwrap();
         assert!(warm.output == project.generate().output, "step {step}");

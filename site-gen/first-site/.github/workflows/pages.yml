@@ -19,7 +19,7 @@ jobs:
       contents: read
       pages: read
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           # `last_updated` needs the full history.
           fetch-depth: 0
@@ -28,7 +28,7 @@ jobs:
       - id: pages
         uses: actions/configure-pages@v6
       - id: cache
-        uses: actions/cache@v5
+        uses: actions/cache@v6
         with:
           path: ~/site-gen
           key: site-gen-${{ env.SITE_GEN_REVISION }}

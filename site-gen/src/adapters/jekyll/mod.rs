@@ -64,8 +64,11 @@ impl Adapter for Jekyll {
         let layouts = Layouts::read(site, &settings, liquid.clone());
         let publisher = JekyllPublisher::read(site, &settings, &others, layouts, diagnostics);
 
-        let mut project =
-            Project::for_tool(Syntax { liquid: publisher.reads_content(), ..Syntax::default() });
+        let mut project = Project::for_tool(Syntax {
+            liquid: publisher.reads_content(),
+            inline_double_dollars: true,
+            ..Syntax::default()
+        });
         project.pages.layouts_name_templates = true;
 
         let mut audit = Audit::default();

@@ -5,7 +5,7 @@ use std::ops::Range;
 use pulldown_cmark::{Event, Options};
 
 use super::figures::with_figure_paragraphs;
-use super::tables::dropped_cells;
+use super::tables::{broken_headers, dropped_cells};
 use super::wiki_links::with_labels;
 use crate::markdown::emphasis::without_flanking_marks;
 use crate::markdown::inline::literal_lists;
@@ -32,6 +32,7 @@ pub(super) fn events(
         false => literal_chars::events(markdown, dialect, Options::empty()),
     };
     problems.extend(dropped_cells(markdown, &read, &place));
+    problems.extend(broken_headers(markdown, &read, &place));
     let read = literal_lists::restore(markdown, read);
 
     let mut read =

@@ -29,9 +29,10 @@ impl Foreign {
     fn describe(self) -> (&'static str, &'static str) {
         match self {
             Self::InlineFootnote => ("inline footnotes", "`[^name]`, and a line that starts with `[^name]:`"),
-            Self::CrossReference => {
-                ("references to anything but figures, tables and numbered blocks", "a link, such as `[](#name)`")
-            }
+            Self::CrossReference => (
+                "references to anything but figures, tables and numbered blocks",
+                "a link, such as `[](#name)`",
+            ),
             Self::ReferenceList => ("lists of references and bare numbers", "`@fig-a and @fig-b`"),
             Self::Citation => ("citations", "a link or a footnote"),
             Self::Span => ("bracketed spans", "`<span class=\"name\">`"),

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use pulldown_cmark::Event;
+use pulldown_cmark::{Event, Tag, TagEnd};
 
 use super::Walker;
 use crate::markdown::hidden::split_tex_comment;
@@ -74,6 +74,42 @@ impl Walker<'_> {
         }
     }
 
+    /// Whether a formula between `$$` gets a line of its own. `following` has the events after it.
+    pub(super) fn is_displayed(&self, tex: &str, following: &[SpannedEvent]) -> bool {
+        // These have no inline form.
+        let needs_display = || {
+            [r"\begin{align", r"\begin{equation", r"\begin{gather", r"\tag"].iter().any(|it| tex.contains(it))
+        };
+        if !self.options.dialect.syntax().inline_double_dollars || needs_display() {
+            return true;
+        }
+        let starts_block = self.tree.siblings().last().is_none_or(|previous| !previous.is_inline());
+        let ends_block = matches!(
+            following.first(),
+            Some((
+                Event::End(TagEnd::Paragraph | TagEnd::Item | TagEnd::DefinitionListDefinition)
+                    | Event::Start(Tag::List(_)),
+                _
+            ))
+        );
+        starts_block && ends_block
+    }
+
+    /// Reports a comment that runs to the end of its formula. In TeX it would hide the closing sign too, so the `%` was
+    /// probably meant as an operator.
+    fn report_final_comment(&mut self, tex: &str, span: &Range<usize>) {
+        let comment = split_tex_comment(tex.rsplit('\n').next().unwrap_or(tex)).1;
+        if comment.trim_matches(['%', ' ']).is_empty() {
+            return;
+        }
+        let message =
+            r"the rest of this formula is omitted, because `%` starts a comment; to show it, write `\%`";
+        let problem = Problem::warning("math", span.clone(), message.to_owned());
+        let is_prose =
+            comment.split_whitespace().any(|word| word.len() > 3 && word.chars().all(char::is_alphabetic));
+        self.body.problems.push(if is_prose { problem.note() } else { problem });
+    }
+
     /// Adds a formula. An invalid formula is reported and shown as source text.
     pub(super) fn math(&mut self, tex: &str, is_block: bool, span: &Range<usize>) {
         if tex.trim().is_empty() {
@@ -86,6 +122,7 @@ impl Walker<'_> {
             Ok(mathml) => {
                 self.body.ids.extend(self.labels.record(&mathml, span));
                 self.record_comments(tex, span);
+                self.report_final_comment(tex, span);
                 self.tree.push(Kind::Math(Box::new(Formula {
                     tex: tex.trim().to_owned(),
                     mathml,

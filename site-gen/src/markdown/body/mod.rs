@@ -307,7 +307,7 @@ impl<'a> Walker<'a> {
             }
             Event::SoftBreak if self.is_break_between_ideographs(events) => {}
             Event::InlineMath(tex) => self.math(tex.trim_matches('`'), false, span),
-            Event::DisplayMath(tex) => self.math(tex, true, span),
+            Event::DisplayMath(tex) => self.math(tex, self.is_displayed(tex, &events[1..]), span),
             Event::Code(code) => {
                 self.body.words += words(code);
                 // In MkDocs, `#!python x` specifies the language of inline code.

@@ -29,7 +29,10 @@ impl<'a> Walker<'a> {
         let mut written = 0;
         let mut unsearched = span.clone();
         for (at, _) in text.match_indices('@') {
-            let Some((range, label)) = self.mention(text, at).filter(|(range, _)| range.start >= written) else { continue };
+            let Some((range, label)) = self.mention(text, at).filter(|(range, _)| range.start >= written)
+            else {
+                continue;
+            };
             let mention = &text[range.clone()];
             let place = self.place_of_mention(mention, &unsearched);
             if place.len() == mention.len() {
@@ -111,10 +114,11 @@ impl<'a> Walker<'a> {
     fn own_label<'t>(&self, text: &'t str) -> Option<&'t str> {
         let labels = self.possible_labels.get_or_init(|| {
             let texts = self.boxes.iter().map(|(_, line)| line.as_str()).chain([self.text]);
-            let mut labels = Vec::from_iter(texts.flat_map(|text| text.split('#').skip(1)).filter_map(|rest| {
-                let label = rest.split(|c: char| !is_in_label(c) && !matches!(c, '.' | ':')).next()?;
-                label.contains('-').then_some(label)
-            }));
+            let mut labels =
+                Vec::from_iter(texts.flat_map(|text| text.split('#').skip(1)).filter_map(|rest| {
+                    let label = rest.split(|c: char| !is_in_label(c) && !matches!(c, '.' | ':')).next()?;
+                    label.contains('-').then_some(label)
+                }));
             labels.sort_unstable();
             labels
         });
@@ -139,7 +143,8 @@ fn first_label(text: &str) -> &str {
     for (at, letter) in text.char_indices() {
         // A period before a digit is part of a label, as in `thm-2.1`.
         let is_inner_period = letter == '.' && text[at + 1..].starts_with(|next: char| next.is_ascii_digit());
-        if !is_in_label(letter) && !is_inner_period || is_unspaced(letter) && previous.is_ascii_alphanumeric() {
+        if !is_in_label(letter) && !is_inner_period || is_unspaced(letter) && previous.is_ascii_alphanumeric()
+        {
             return text[..at].trim_end_matches('-');
         }
         previous = letter;

@@ -1,10 +1,11 @@
-//! Derives accessible names for tables, and reports cells that the parser drops.
+//! Derives accessible names for tables, and reports the cells and the tables that the parser drops.
 
 use std::ops::Range;
 
 use pulldown_cmark::{Event, Tag, TagEnd};
 
 use crate::markdown::metadata::SpannedEvent;
+use crate::markdown::source::lines::{cell_count, is_rule, pipes, prefix_length};
 use crate::markdown::{Problem, attributes};
 
 /// Returns a table's accessible name, which is the text of its header cells.
@@ -58,4 +59,33 @@ pub(super) fn dropped_cells(
         )
     });
     problems.collect()
+}
+
+/// Reports the paragraphs that would be tables, if a formula in their header had no pipes. The arguments are as for
+/// [`dropped_cells`].
+pub(super) fn broken_headers(
+    markdown: &str,
+    events: &[SpannedEvent],
+    place: impl Fn(Range<usize>) -> Range<usize>,
+) -> Vec<Problem> {
+    let mut problems = Vec::new();
+    for (_, span) in events.iter().filter(|(event, _)| matches!(event, Event::Start(Tag::Paragraph))) {
+        let mut lines = markdown.get(span.clone()).unwrap_or_default().lines();
+        let (Some(header), Some(rule)) = (lines.next(), lines.next()) else { continue };
+        let rule = &rule[prefix_length(rule)..];
+        if !rule.contains('|') || !header.contains('$') || !is_rule(rule) {
+            continue;
+        }
+        if cell_count(header, pipes(header)) > cell_count(rule, pipes(rule)) {
+            let message =
+                "this table is shown as text, because its header has more cells than the line below it";
+            let problem = Problem::warning(
+                "unsupported",
+                place(span.start..span.start + header.len()),
+                message.to_owned(),
+            );
+            problems.push(problem.hint(r"in a table's formula, write `\vert` instead of `|`"));
+        }
+    }
+    problems
 }

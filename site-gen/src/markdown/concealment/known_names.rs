@@ -1,8 +1,8 @@
 //! The names of the blocks that are known to be for readers.
 
-use crate::markdown::{BlockKind, admonitions};
 use crate::markdown::components::{LAYOUT_TERMS, key};
 use crate::markdown::html::{self, Verdict};
+use crate::markdown::{BlockKind, admonitions};
 
 /// Pandoc's and Quarto's classes for layout.
 const PANDOC: &str =
@@ -38,8 +38,7 @@ const FAMILIES: [&str; 11] = [
 
 pub(super) fn contains(name: &str) -> bool {
     let (lowercase, key) = (name.to_lowercase(), key(name));
-    let mut listed =
-        [PANDOC, MYST, CELLS, COMPONENTS].into_iter().flat_map(|names| names.split(' '));
+    let mut listed = [PANDOC, MYST, CELLS, COMPONENTS].into_iter().flat_map(|names| names.split(' '));
 
     // The audience of a solution is the owner's choice.
     BlockKind::named(name).is_some_and(|kind| !kind.is_solution() && !kind.is_private())

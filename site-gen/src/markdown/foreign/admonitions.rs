@@ -11,9 +11,9 @@
 //! | `{{#tab name="Title" }}`, `{% hint style="tip" %}` | `{{#endtab }}`, `{% endhint %}` | mdBook, GitBook |
 
 use super::textbook::BlockOpening;
-use crate::markdown::{AlertKind, attributes};
 use crate::markdown::html::{self, Token};
 use crate::markdown::source::tags::{Kind, Statement, Tag};
+use crate::markdown::{AlertKind, attributes};
 
 /// The kind of container that a line opens.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -61,7 +61,11 @@ impl Walker<'_> {
                 _ => Vec::new(),
             };
             let mut value = Value::of(text);
-            if urls.iter().any(|(url, _)| is_relative(url)) {
+            // A path from the root must follow the site to a subpath.
+            let is_from_root = |url: &str| {
+                has_adjusted_urls && !url.starts_with("//") && url.strip_prefix('/').is_some_and(is_relative)
+            };
+            if urls.iter().any(|(url, _)| is_relative(url) || is_from_root(url)) {
                 let files = Vec::from_iter(
                     urls.iter().map(|(url, size)| (self.trusted_link(url, span), size.trim().to_owned())),
                 );

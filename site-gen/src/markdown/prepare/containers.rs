@@ -62,7 +62,8 @@ impl<'a> Scanner<'a> {
     /// The line ends at offset `end`. `prefix` is its indentation with any quote and list markers, and `content` is the
     /// rest.
     pub(super) fn open_container(&mut self, end: usize, prefix: &str, content: &str) -> bool {
-        let Some(Opening { kind, title, end: terminator }) = self.textbook_block(content)
+        let Some(Opening { kind, title, end: terminator }) = self
+            .textbook_block(content)
             .or_else(|| admonitions::opening(content))
             .or_else(|| admonitions::unspaced(content).filter(|_| self.has_indented_body(end, prefix)))
             .or_else(|| self.next_tab(prefix, content))

@@ -21,7 +21,7 @@ use serde::{Deserialize, Serialize};
 
 pub(crate) use family::SectionKind;
 pub(crate) use reading_path::{Fold, Work, way};
-pub(super) use titles::{opening_image, repeated_title, take_raw_title, titles_match};
+pub(super) use titles::{late_raw_title, opening_image, repeated_title, take_raw_title, titles_match};
 
 use super::tree::{descendants, group};
 use super::{Heading, Kind, Node};

@@ -82,8 +82,11 @@ pub(super) fn inline_questions(blocks: &[Node], range: Range<usize>, path: &[usi
             continue;
         }
         let (details, count) = (&blocks[at], found.len());
-        let question =
-            |start: usize, is_standard| InlineQuestion { path: path.to_vec(), blocks: start..at + 1, is_standard };
+        let question = |start: usize, is_standard| InlineQuestion {
+            path: path.to_vec(),
+            blocks: start..at + 1,
+            is_standard,
+        };
 
         found.extend(standard_start(&blocks[free..at], details).map(|start| question(free + start, true)));
         if found.len() == count && path.is_empty() {
@@ -116,13 +119,19 @@ pub(super) fn questions_in_block(blocks: &[Node], at: usize, path: &[usize]) -> 
 /// Numbers a page's inline questions, and marks their answers. Groups those inside other nodes, and returns the others.
 ///
 /// Readers' saved answers are identified by the numbers of the standard questions, so the others are numbered after them.
-pub(super) fn mark_inline_questions(blocks: &mut [Node], questions: Vec<InlineQuestion>) -> Vec<QuestionBlocks> {
+pub(super) fn mark_inline_questions(
+    blocks: &mut [Node],
+    questions: Vec<InlineQuestion>,
+) -> Vec<QuestionBlocks> {
     let (mut standard, mut other) = (0, questions.iter().filter(|question| question.is_standard).count());
     let mut by_parent: BTreeMap<Vec<usize>, Vec<QuestionBlocks>> = BTreeMap::new();
     for question in questions {
         let count = if question.is_standard { &mut standard } else { &mut other };
         *count += 1;
-        by_parent.entry(question.path).or_default().push((question.blocks, Kind::Question(QuestionPlace::Inline(*count))));
+        by_parent
+            .entry(question.path)
+            .or_default()
+            .push((question.blocks, Kind::Question(QuestionPlace::Inline(*count))));
     }
 
     // Grouping changes indexes, so the children come before their parents.
@@ -246,12 +255,17 @@ impl Quiz<'_> {
         (answers == 1).then_some(at + 1 + inside.len())
     }
 
-    /// If the `<details>` at block `at` follows choices, returns the indexes of the question's first block and of its
+    /// If the `<details>` at block `at` follows choices or a paragraph, and states its answer, returns the indexes of the question's first block and of its
     /// answer, which may come after hints. The question starts no earlier than block `free`.
     fn with_choices(&self, free: usize, at: usize) -> Option<(usize, usize)> {
         let blocks = &*self.blocks;
         let free = free.max(at.saturating_sub(MAX_PROMPT_BLOCKS));
-        let start = free + start_before_choices(&blocks[free..at])?;
+        // A question for a number has no choices, and may end with an instruction instead of a question mark.
+        let statement = || {
+            let last = blocks[free..at].len().checked_sub(1)?;
+            (blocks[at - 1].kind == Kind::Paragraph && !is_asked_by_summary(&blocks[at])).then_some(last)
+        };
+        let start = free + start_before_choices(&blocks[free..at]).or_else(statement)?;
         let answer = at + blocks[at..].iter().position(|block| !is_filler(block))?;
         let is_stated =
             blocks[answer].is_details() && grading::states_answer(&blocks[start..at], &blocks[answer]);

@@ -7,11 +7,8 @@ use crate::markdown::{Heading, Kind, Node};
 /// Returns the text of an `<h1>` written in HTML, if it is the page's first heading. The heading is removed from the
 /// body if it contains only text.
 pub(in crate::markdown) fn take_raw_title(body: &mut Vec<Node>) -> Option<String> {
-    let is_h1 = |node: &Node| node.element_name() == "h1";
-    let heading = descendants(body)
-        .take_while(|node| !matches!(node.kind, Kind::Heading(_)))
-        .find(|node| is_h1(node))?;
-    let title = heading.text().split_whitespace().collect::<Vec<_>>().join(" ");
+    let (heading, _) = raw_h1(body).filter(|(_, is_late)| !is_late)?;
+    let title = text(heading);
     let logos = Vec::from_iter(heading.subtree().filter_map(|node| match &node.kind {
         Kind::Image(image) => Some(image.alternative.clone()),
         _ => None,
@@ -25,6 +22,32 @@ pub(in crate::markdown) fn take_raw_title(body: &mut Vec<Node>) -> Option<String
         remove_first(body, &is_h1);
     }
     Some(title)
+}
+
+/// Returns the text of an `<h1>` that would be the title, if it didn't follow an `<h2>`.
+pub(in crate::markdown) fn late_raw_title(body: &[Node]) -> Option<String> {
+    raw_h1(body).filter(|(_, is_late)| *is_late).map(|(heading, _)| text(heading))
+}
+
+/// Finds an `<h1>` before all Markdown headings, and tells whether an `<h2>` precedes it. A smaller heading there is
+/// usually a tagline.
+fn raw_h1(body: &[Node]) -> Option<(&Node, bool)> {
+    let mut is_late = false;
+    for node in descendants(body).take_while(|node| !matches!(node.kind, Kind::Heading(_))) {
+        if is_h1(node) {
+            return Some((node, is_late));
+        }
+        is_late |= node.element_name() == "h2";
+    }
+    None
+}
+
+fn is_h1(node: &Node) -> bool {
+    node.element_name() == "h1"
+}
+
+fn text(heading: &Node) -> String {
+    Vec::from_iter(heading.text().split_whitespace()).join(" ")
 }
 
 /// Returns the link of the first image, if the first block has images but no text.

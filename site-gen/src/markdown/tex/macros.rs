@@ -15,11 +15,14 @@ const BUILT_IN: &str = r"
 \def\boxed#1{\begin{array}{|c|}\hline\displaystyle #1\\\hline\end{array}}
 \def\substack#1{\begin{subarray}{c}#1\end{subarray}}
 \def\cr{\\} \def\mbox{\text} \def\class#1#2{{#2}} \def\require#1{}
-\def\textnormal{\textrm} \def\textup{\textrm} \def\smash#1{{#1}} \def\textcolor#1#2{{\color{#1}#2}}
+\def\textnormal{\textrm} \def\textup{\textrm} \def\textcolor#1#2{{\color{#1}#2}}
 \def\pmb{\boldsymbol} \def\mathnormal#1{{#1}} \def\mathclap#1{{#1}} \def\cancelto#1#2{\cancel{#2}^{#1}}
 \def\dotsb{\cdots} \def\dotsc{\ldots} \def\dotsi{\cdots} \def\dotsm{\cdots} \def\dotso{\ldots}
 \def\allowbreak{} \def\nobreak{} \def\hfill{} \def\fbox#1{\boxed{\text{#1}}}
 \def\TeX{\text{TeX}} \def\LaTeX{\text{LaTeX}} \def\KaTeX{\text{KaTeX}}";
+
+/// The commands that have a form with a star.
+const STARRED: [&str; 4] = ["operatorname", "hspace", "vspace", "tag"];
 
 /// The commands that switch the size of the font.
 const SIZES: &str = "tiny scriptsize footnotesize small normalsize large Large LARGE huge Huge";
@@ -132,6 +135,13 @@ impl Macros {
             }
             // Drop the row spacing, which would be parsed as the start of the next row.
             r"\\" if input.has_length() => drop((input.up_to(']'), input.token())),
+            // The converter can't hide a height or a depth, so the argument is only a group.
+            r"\smash" => {
+                if input.ahead().trim_start().starts_with('[') {
+                    drop((input.up_to(']'), input.token()));
+                }
+                return String::new();
+            }
             r"\hline" if input.ahead().trim_start().starts_with(r"\hline") => return String::new(),
             // The converter accepts sizes only in text, and the page's own size suits a formula.
             size if size.strip_prefix('\\').is_some_and(|size| SIZES.split(' ').any(|name| name == size)) => {
@@ -186,12 +196,15 @@ fn with_switches_grouped(tex: &str) -> String {
     grouped
 }
 
-/// Appends TeX, adding a space if its letters would otherwise extend the preceding command name.
+/// Appends TeX, adding a space if it would otherwise extend the preceding command name. The converter takes a star for a
+/// part of any name.
 fn append(tex: &mut String, more: &str) {
-    let name = tex.bytes().rev().take(NAME_MAX).take_while(u8::is_ascii_alphabetic).count();
-    if name > 0
-        && tex[..tex.len() - name].ends_with('\\')
-        && more.starts_with(|first: char| first.is_ascii_alphabetic())
+    let length = tex.bytes().rev().take(NAME_MAX).take_while(u8::is_ascii_alphabetic).count();
+    let (before, name) = tex.split_at(tex.len() - length);
+    let is_operator = more.starts_with('*') && !STARRED.contains(&name);
+    if length > 0
+        && before.ends_with('\\')
+        && (is_operator || more.starts_with(|first: char| first.is_ascii_alphabetic()))
     {
         tex.push(' ');
     }

@@ -75,6 +75,7 @@ impl Converter {
 
         let display = if is_block { MathDisplay::Block } else { MathDisplay::Inline };
         let convert = || {
+            let tex = self.with_unknown_symbols_as_text(&tex);
             let normalized = |tex: &str| {
                 equations::normalize(tex, is_block, |tag| {
                     let converted = self.library.convert_with_local_state(tag, MathDisplay::Inline).ok()?;
@@ -96,6 +97,24 @@ impl Converter {
         rewritten(&mathml)
             .map(equations::decode)
             .ok_or_else(|| "it contains markup, a label or a URL that is not allowed in formulas".to_owned())
+    }
+
+    /// The library rejects the typed symbols whose spacing it doesn't know, such as `∅`, unless they are text.
+    fn with_unknown_symbols_as_text(&self, tex: &str) -> String {
+        let mut accepted = String::with_capacity(tex.len());
+        for symbol in tex.chars() {
+            let is_rejected = !symbol.is_ascii()
+                && !symbol.is_alphanumeric()
+                && self
+                    .library
+                    .convert_with_local_state(&format!("x{symbol}x"), MathDisplay::Inline)
+                    .is_err();
+            match is_rejected {
+                true => accepted += &format!(r"{{\text{{{symbol}}}}}"),
+                false => accepted.push(symbol),
+            }
+        }
+        accepted
     }
 }
 

@@ -16,8 +16,8 @@ pub(super) use self::builder::TreeBuilder;
 pub(crate) use self::element::{Attributes, Element, TrustedTags, Value};
 pub(super) use self::packed::Packed;
 pub(crate) use self::walk::{Step, descendants, edit, group, remove_first, text, walk};
-use super::{BlockKind, html};
 use super::structure::{QuestionPlace, SectionKind};
+use super::{BlockKind, html};
 
 /// An element of a page's body, with its contents.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -272,6 +272,12 @@ impl Node {
     /// The name of that element, or an empty string.
     pub(crate) fn element_name(&self) -> &str {
         self.element().map_or("", |element| &element.name)
+    }
+
+    /// The level and the ID of an `<h2>` to `<h6>`.
+    pub(crate) fn html_heading(&self) -> Option<(u8, &str)> {
+        let element = self.element().filter(|it| html::is_heading(&it.name) && it.name != "h1")?;
+        Some((element.name[1..].parse().ok()?, element.attributes.get("id")?))
     }
 
     pub(crate) fn is_block(&self) -> bool {

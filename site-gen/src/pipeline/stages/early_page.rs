@@ -141,7 +141,9 @@ fn header(document: &Document) -> &str {
 fn structure(page: &Document) -> impl PartialEq {
     // Links and references can lead to these.
     let headings = Vec::from_iter(page.headings.iter().map(|it| (it.level, &it.text, &it.id)));
-    let captions = Vec::from_iter(page.captions.iter().map(|it| (&it.id, &it.kind, it.series, it.is_private, it.number)));
+    let captions = Vec::from_iter(
+        page.captions.iter().map(|it| (&it.id, &it.kind, it.series, it.is_private, it.number)),
+    );
     let demos = page.fences.iter().filter(|fence| fence.demo.is_some());
     let demos = Vec::from_iter(demos.map(|fence| &fence.demo_ids.id));
 

@@ -28,7 +28,9 @@ impl<'a> Writer<'a> {
         self.inline(start);
         let was_in_link = std::mem::replace(&mut self.is_in_link, true);
         match reference {
-            Some(Reference { text, .. }) if !text.is_empty() => self.events.push(Event::Text(text.as_str().into())),
+            Some(Reference { text, .. }) if !text.is_empty() => {
+                self.events.push(Event::Text(text.as_str().into()))
+            }
             _ => self.nodes(contents),
         }
         self.is_in_link = was_in_link;

@@ -186,8 +186,9 @@ fn edits(site: &Site, config: &Config, page: &Page, document: &Document, url: &s
 
     let inclusions =
         document.inclusions.iter().zip(&moved).filter(|(edit, _)| !is_unexpanded(document, edit));
-    let inclusions = inclusions
-        .map(|((span, text), links)| (span.clone(), with_moved_links(&document.with_numbers(text, &url_elsewhere), links)));
+    let inclusions = inclusions.map(|((span, text), links)| {
+        (span.clone(), with_moved_links(&document.with_numbers(text, &url_elsewhere), links))
+    });
     // A value or a file that only a comment refers to is not public, even if the comment is.
     let is_in_comment = |at: usize| document.comments.iter().any(|comment| comment.contains(&at));
     let insertions = document.parameters.iter().cloned().chain(inclusions);

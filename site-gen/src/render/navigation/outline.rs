@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::base::locale::language;
-use crate::markdown::{Document, Kind, descendants};
+use crate::markdown::{Document, Kind, Node, descendants, unescaped};
 use crate::render::html::bidi;
 use crate::site::config::Config;
 
@@ -23,25 +23,58 @@ pub(crate) struct Entry {
 /// Returns a document's headings, except its title, nested by level.
 #[must_use]
 pub(crate) fn outline(document: &Document, config: &Config, language: &str) -> Vec<Entry> {
-    let title = document.title_id.as_str();
-    let mut top: Vec<Entry> = Vec::new();
-    let mut texts: Vec<_> = document.headings.iter().map(|heading| heading.text.clone()).collect();
-    let body = language::direction(language).map_or_default(|_| document.body());
+    let is_rtl_aware = language::direction(language).is_some();
+    let has_image_heading = document.headings.iter().any(|heading| heading.text.is_empty());
+    let body = if is_rtl_aware || has_image_heading || document.has_html_headings {
+        document.body()
+    } else {
+        Vec::new()
+    };
+
+    let entry = |level, text: &str, id: &str| Entry {
+        level,
+        text: text.to_owned(),
+        id: id.to_owned(),
+        children: Vec::new(),
+    };
+    // Each Markdown heading, and the HTML headings that follow it. The first element has those above all others.
+    let mut entries = vec![Vec::new()];
+    entries.extend(document.headings.iter().map(|it| vec![entry(it.level, &it.text, &it.id)]));
+    let mut position = 0;
     for node in descendants(&body) {
         if let Kind::Heading(index) = node.kind {
-            texts[index] = bidi::isolate_code(&texts[index], &node.children);
+            position = index + 1;
+            let text = &mut entries[position][0].text;
+            if text.is_empty() {
+                *text = text_or_alternative(node);
+            } else if is_rtl_aware {
+                *text = bidi::isolate_code(text, &node.children);
+            }
+        } else if let Some((level, id)) = node.html_heading() {
+            entries[position].push(entry(level, &text_or_alternative(node), &unescaped(id)));
         }
     }
-    for (heading, text) in document.headings.iter().zip(texts).filter(|(heading, _)| heading.id != title) {
-        let entry = Entry {
-            level: heading.level,
-            text: config.set(language, &text),
-            id: heading.id.clone(),
-            children: Vec::new(),
-        };
-        insert(&mut top, entry);
+
+    let mut top = Vec::new();
+    for entry in entries.into_iter().flatten().filter(|it| it.id != document.title_id && !it.text.is_empty())
+    {
+        insert(&mut top, Entry { text: config.set(language, &entry.text), ..entry });
     }
     top
+}
+
+/// Returns a heading's text, or that of its images if it has no other.
+fn text_or_alternative(heading: &Node) -> String {
+    let (mut text, mut alternatives) = (String::new(), String::new());
+    for node in heading.subtree() {
+        match &node.kind {
+            Kind::Image(image) => alternatives += &image.alternative,
+            Kind::HtmlText(html) => text += &unescaped(html),
+            _ => text += node.own_text(),
+        }
+    }
+    let text = if text.trim().is_empty() { alternatives } else { text };
+    Vec::from_iter(text.split_whitespace()).join(" ")
 }
 
 fn insert(entries: &mut Vec<Entry>, entry: Entry) {

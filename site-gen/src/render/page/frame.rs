@@ -8,8 +8,8 @@ use super::previews::{PREVIEW_SCRIPT, PREVIEW_SHEET};
 use super::{RenderContext, home};
 use crate::Output;
 use crate::base::web::url::is_address;
-use crate::render::assets::AssetUrls;
 use crate::markdown::{Caption, CaptionKind};
+use crate::render::assets::AssetUrls;
 use crate::render::body::captions::FIGURE_SHEET;
 use crate::render::body::textbook::TEXTBOOK_SHEET;
 use crate::site::branding::frame::PageLayout;
@@ -152,14 +152,19 @@ pub(in crate::render) fn remove_unused_assets(
     let is_reference = frame.layout == PageLayout::Reference;
     let documents = || site.pages.iter().chain(&site.not_found).filter_map(|page| page.document.as_deref());
     let has_previews = documents().any(|document| {
-        document.has_footnotes || !document.definitions.is_empty() || document.captions.iter().any(Caption::has_excerpt)
+        document.has_footnotes
+            || !document.definitions.is_empty()
+            || document.captions.iter().any(Caption::has_excerpt)
     });
     let is_figure = |caption: &Caption| !matches!(caption.kind, CaptionKind::Block(_));
     let files = [
         (PREVIEW_SCRIPT, has_previews),
         (PREVIEW_SHEET, has_previews),
         (FIGURE_SHEET, documents().any(|document| document.captions.iter().any(is_figure))),
-        (TEXTBOOK_SHEET, documents().any(|document| document.has_blocks) || site.pages.iter().any(Page::is_handout)),
+        (
+            TEXTBOOK_SHEET,
+            documents().any(|document| document.has_blocks) || site.pages.iter().any(Page::is_handout),
+        ),
         (TREE_SHEET, frame.has_tree()),
         (TREE_SCRIPT, frame.has_tree()),
         (REFERENCE_SHEET, is_reference),

@@ -22,7 +22,11 @@ impl RenderContext<'_> {
 
         let mut html = String::new();
         for (id, preview) in previews {
-            html += &format!("<template id=\"{}\">{}</template>\n", escaped(&id), self.preview(&preview, &page.url));
+            html += &format!(
+                "<template id=\"{}\">{}</template>\n",
+                escaped(&id),
+                self.preview(&preview, &page.url)
+            );
         }
         html
     }

@@ -101,6 +101,7 @@ fn key(site: &Site, page: &Page) -> Key {
     let mut parts = Parts::default();
     parts.add("search").add(page.document.as_ref().map_or([0; 32], |document| document.key)).add(&page.title);
     parts.add_value(&page.document.as_ref().map(|document| document.generated_texts()));
+    parts.add_value(&page.label);
     // A generated index page has no source to hash, so hash its text, which lists the pages in its folder.
     if page.document.is_none() {
         parts.add(format!("{:?}", sections::sections(site, page)));

@@ -56,7 +56,12 @@ pub(crate) fn sections(site: &Site, page: &Page) -> Vec<Section> {
         collector.line(&format!("{} {}", field.label, field.value));
     }
     collector.nodes(&document.body());
-    without_unsearchable(collector.finish(), document)
+    let mut sections = without_unsearchable(collector.finish(), document);
+    // Readers know a page by its name in the sidebar too.
+    let label =
+        page.label.as_deref().filter(|label| !page.title.to_lowercase().contains(&label.to_lowercase()));
+    sections[0].lines.extend(label.map(|label| Line { text: tidy(label), is_code: false }));
+    sections
 }
 
 /// Removes the sections that the author has excluded from search. The first section loses only its text, so that the
@@ -130,7 +135,8 @@ impl<'a> Collector<'a> {
             },
             Kind::Block(block) => {
                 self.end_line();
-                self.line.extend(block.caption.map(|index| format!("{} ", self.document.captions[index].name)));
+                self.line
+                    .extend(block.caption.map(|index| format!("{} ", self.document.captions[index].name)));
                 self.nodes(children);
                 self.end_line();
             }

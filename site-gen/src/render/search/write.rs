@@ -65,7 +65,7 @@ impl Excerpts {
 
 /// Returns the title, URL and parent title that a result shows for a page.
 pub(super) fn names(site: &Site, page: &Page) -> [String; 3] {
-    let above = site.ancestors(page).last().map_or("", |index| site.pages[*index].title.as_str());
+    let above = site.breadcrumbs(page).last().map_or("", |(_, name)| *name);
     // Encode the path as a URL, because a file name may contain reserved characters.
     [
         page.title.clone(),

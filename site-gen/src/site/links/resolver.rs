@@ -272,6 +272,7 @@ impl<'a, 's> Resolver<'a, 's> {
     /// other path stays as it is written.
     fn unchecked(&self, destination: &str, resolved: Target) -> Target {
         let folder = self.page.url.rsplit_once('/').map_or("", |(folder, _)| folder);
+        let folder = if destination.starts_with('/') { "" } else { folder };
         let path = normal(folder, &decoded(destination.split(['#', '?']).next().unwrap_or_default()));
         match (self.site.file_of(&path), resolved) {
             (Some(file), _) => Target::File(file.to_owned()),

@@ -23,7 +23,8 @@ impl Site {
                 position += usize::from(is_counted);
 
                 let stated = stated_number(&page.title).or_else(|| module_number(document.path.name()));
-                if let Some(chapter) = stated.map(str::to_owned).or(is_counted.then(|| position.to_string())) {
+                if let Some(chapter) = stated.map(str::to_owned).or(is_counted.then(|| position.to_string()))
+                {
                     chapters.insert(document.path.clone(), chapter);
                 }
             }
@@ -53,7 +54,8 @@ fn stated_number(title: &str) -> Option<&str> {
     let (word, rest) = title.split_once(' ')?;
     let behind = rest.trim_start_matches(|c: char| c.is_ascii_digit() || c == '.');
     let number = rest[..rest.len() - behind.len()].trim_end_matches('.');
-    let ends_label = behind.is_empty() || rest[number.len()..].trim_start().starts_with([':', '.', '-', '–', '—']);
+    let ends_label =
+        behind.is_empty() || rest[number.len()..].trim_start().starts_with([':', '.', '-', '–', '—']);
     let is_number = number.starts_with(|first: char| first.is_ascii_digit());
     (word.chars().all(char::is_alphabetic) && is_number && ends_label).then_some(number)
 }

@@ -28,7 +28,8 @@ impl Site {
             let page = &self.pages[index];
             let Some(document) = &page.document else { continue };
             let words = || tables.of(&page.language);
-            let names = Vec::from_iter(document.captions.iter().map(|it| it.name_in(self.chapter(page), words())));
+            let names =
+                Vec::from_iter(document.captions.iter().map(|it| it.name_in(self.chapter(page), words())));
             let texts = self.reference_texts(page, words());
             // A document is shared with the cache, so changing it makes a copy.
             if names.iter().chain(&texts).eq(document.generated_texts()) {
@@ -142,8 +143,16 @@ impl Site {
     }
 
     /// Returns the name of the numbered item that a reference in `source` leads to, as shown at the URL `from`.
-    fn caption_name(&self, source: &Page, from: &str, reference: &Reference, words: &Words) -> Option<String> {
-        let Target::Page { page, anchor: Some(anchor) } = source.targets.get(reference.link)? else { return None };
+    fn caption_name(
+        &self,
+        source: &Page,
+        from: &str,
+        reference: &Reference,
+        words: &Words,
+    ) -> Option<String> {
+        let Target::Page { page, anchor: Some(anchor) } = source.targets.get(reference.link)? else {
+            return None;
+        };
         let page = &self.pages[*page];
         let caption = page.document.as_ref()?.caption_with_id(&anchor.id)?;
         if !source.may_refer(reference, page, caption) {

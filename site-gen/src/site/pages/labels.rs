@@ -35,11 +35,17 @@ impl<'a> Labels<'a> {
     ///
     /// # Errors
     /// Returns the reason if there is none.
-    pub(crate) fn find(&self, index: PageIndex, label: &str, mention: &Reference) -> Result<PageIndex, Unresolved> {
+    pub(crate) fn find(
+        &self,
+        index: PageIndex,
+        label: &str,
+        mention: &Reference,
+    ) -> Result<PageIndex, Unresolved> {
         let (pages, source) = (&self.site.pages, &self.site.pages[index]);
         let owners = self.owners.get(&(self.site.home(&source.folder), label)).map_or(&[][..], Vec::as_slice);
         let is_visible = |owner: &PageIndex| {
-            let caption = pages[*owner].document.as_ref().and_then(|document| document.caption_with_id(label));
+            let caption =
+                pages[*owner].document.as_ref().and_then(|document| document.caption_with_id(label));
             caption.is_some_and(|caption| source.may_refer(mention, &pages[*owner], caption))
         };
         if is_visible(&index) {

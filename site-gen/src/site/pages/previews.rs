@@ -55,7 +55,8 @@ impl Site {
     pub(crate) fn preview(&self, from: &str, target: &Target) -> Option<Preview<'_>> {
         let Target::Page { page: index, anchor: Some(anchor) } = target else { return None };
         let page = &self.pages[*index];
-        let document = page.document.as_deref().filter(|it| !it.definitions.is_empty() || !it.captions.is_empty())?;
+        let document =
+            page.document.as_deref().filter(|it| !it.definitions.is_empty() || !it.captions.is_empty())?;
 
         let (subject, is_allowed) = match document.caption_with_id(&anchor.id) {
             Some(caption) if caption.has_excerpt() => {

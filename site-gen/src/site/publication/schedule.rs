@@ -68,7 +68,8 @@ impl Selection {
     pub(crate) fn apply_schedule(&mut self, tree: &mut SourceTree, config: &Config, clock: &Clock) {
         self.solutions.site = config.solutions.map(|release| self.has_come(release, clock));
         for (page, release) in releases(tree, SOLUTIONS, config) {
-            let has_come = if self.allows(&page) { self.has_come(release, clock) } else { release.has_come(clock) };
+            let has_come =
+                if self.allows(&page) { self.has_come(release, clock) } else { release.has_come(clock) };
             self.solutions.pages.insert(page, has_come);
         }
 

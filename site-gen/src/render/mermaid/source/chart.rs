@@ -29,9 +29,19 @@ pub(super) fn rewrite(kind: Kind, body: &mut [String], is_repaired: bool, stand_
             Kind::Pie => pie_slice(bare, &mut slices),
             // `merman` would escape these twice.
             Kind::GitGraph => stand_ins.hide(bare, |c| matches!(c, '<' | '>' | '=' | '&')),
+            Kind::Quadrant | Kind::XyChart => quoted_labels(bare, stand_ins),
             _ => bare.to_owned(),
         };
     }
+}
+
+/// Hides the characters in a statement's quoted labels that `merman` would escape twice.
+fn quoted_labels(line: &str, stand_ins: &mut StandIns) -> String {
+    let parts = line.split('"').enumerate().map(|(index, part)| match index % 2 {
+        0 => part.to_owned(),
+        _ => stand_ins.hide(part, |c| matches!(c, '<' | '>' | '=' | '&')),
+    });
+    Vec::from_iter(parts).join("\"")
 }
 
 /// Removes the `options` block of early Mermaid versions.
