@@ -100,6 +100,9 @@ enum Command {
         source: SourceArguments,
         #[command(flatten)]
         date: DateArgument,
+        /// Include private passages, private pages and unreleased solutions
+        #[arg(long)]
+        with_private: bool,
         /// Output format for diagnostics
         #[arg(long, value_enum, default_value_t)]
         format: Format,
@@ -113,6 +116,9 @@ enum Command {
         /// Include drafts
         #[arg(long)]
         drafts: bool,
+        /// Include private passages, private pages and unreleased solutions
+        #[arg(long)]
+        with_private: bool,
         /// Output format
         #[arg(long, value_enum, default_value_t)]
         format: Format,
@@ -202,6 +208,9 @@ struct BuildArguments {
     /// Include drafts
     #[arg(long)]
     drafts: bool,
+    /// Include private passages, private pages and unreleased solutions, and write to `dist-private`
+    #[arg(long)]
+    with_private: bool,
 }
 
 fn parse_url(url: &str) -> Result<String, String> {
@@ -260,9 +269,11 @@ pub(crate) fn run() -> ExitCode {
             site_gen::internal::serve(&build.options(), &settings, &ProgressLine::default())
                 .map(|()| ExitCode::SUCCESS)
         }
-        Command::Check { source, date, format } => run_check(&source.options(), date.date, format),
-        Command::Files { source, date, drafts, format } => {
-            list_files(&BuildOptions { drafts, ..source.options() }, date.date, format)
+        Command::Check { source, date, with_private, format } => {
+            run_check(&BuildOptions { with_private, ..source.options() }, date.date, format)
+        }
+        Command::Files { source, date, drafts, with_private, format } => {
+            list_files(&BuildOptions { drafts, with_private, ..source.options() }, date.date, format)
         }
         Command::Summary { source } => summary::run(&source.options()),
         Command::Renew { source } => migrate_links(&source.options()),
@@ -540,6 +551,7 @@ impl BuildArguments {
             demos,
             base_url: self.base_url.clone(),
             drafts: self.drafts,
+            with_private: self.with_private,
             ..self.source.options()
         }
     }

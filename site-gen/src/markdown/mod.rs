@@ -21,6 +21,7 @@
 //! |---|---|
 //! | Inline syntax, such as `==text==` or `:name:` | `inline` |
 //! | Block syntax, such as an admonition | `prepare`, at `Scanner::markdown_line` |
+//! | A kind of numbered block, such as a theorem | `anchors::block_kinds` |
 //! | A kind of node | `tree::Kind`, and `render::body`, whose `match` lists every kind |
 //! | An option of code blocks | `fences::info` |
 //! | A setting | `SiteSettings` |

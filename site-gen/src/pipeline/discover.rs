@@ -77,6 +77,10 @@ impl Folders {
         // A build replaces the folder, so it must not hold sources or someone else's files.
         output::refuse_foreign(out, &[self.content.clone(), options.config.clone()])?;
 
+        if options.with_private {
+            output::Origin::check_private_folder(out)?;
+        }
+
         let real_out = real_path(out);
         let theme_static = self.theme.as_ref().map(|theme| theme.join("static"));
         for folder in self.statics.iter().chain(&theme_static) {

@@ -97,7 +97,7 @@ impl<'a> Build<'a> {
 
         // The output folder stores the settings of a site for publishing, so that `serve` won't spoil it. `serve` may have
         // written the same files since, as a preview, and then this build must run to store its settings again.
-        let is_for_publishing = !options.drafts;
+        let is_for_publishing = !options.drafts || options.with_private;
         let has_published_settings = || {
             BuildSettings::read(&out)
                 .is_some_and(|settings| !settings.is_preview && settings.origin.as_ref() == Some(&origin))

@@ -211,7 +211,12 @@ impl Search<'_> {
 
         // The other site inherits `--drafts`, so that the drafts that the user asked for aren't reported as withheld.
         let defaults = BuildOptions::new(self.as_typed(&root.join(SITE_TOML)));
-        let mut options = BuildOptions { config_required: false, drafts: self.options.drafts, ..defaults };
+        let mut options = BuildOptions {
+            config_required: false,
+            drafts: self.options.drafts,
+            with_private: self.options.with_private,
+            ..defaults
+        };
         let mut project = discover_leniently(&options);
 
         // Suppose that `course/site.toml` names a content folder that is gone, and this build reads `course/pages/`

@@ -97,7 +97,8 @@ pub fn serve(options: &BuildOptions, settings: &ServeOptions, progress: &dyn Pro
     };
     let found = discover(options)?;
     // The default output folder is the one that gets uploaded, so it must not receive pages that `build` withholds.
-    let out = (options.out.is_some() || !options.drafts && date.is_none()).then(|| options.out_dir());
+    let out = (options.out.is_some() || !options.drafts && !options.with_private && date.is_none())
+        .then(|| options.out_dir());
     match &out {
         Some(out) => found.folders.check_output(out, options)?,
         None => progress

@@ -132,6 +132,7 @@ impl Site {
                 trusts_raw_html: config.trust_raw_html,
                 wants_advice: config.wants_advice,
                 is_migrated: project.is_migrated(),
+                is_private_edition: config.blocks.is_private_edition,
                 ..CopiedSettings::default()
             },
             links: LinkData {

@@ -13,6 +13,7 @@ mod migrated_exclusions;
 mod ordinary_writing;
 mod page_selection;
 mod privacy_flags;
+mod private_edition;
 mod private_uses;
 mod schedule;
 mod static_files;

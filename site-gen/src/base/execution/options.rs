@@ -29,7 +29,7 @@ pub struct BuildOptions {
     pub content: Option<PathBuf>,
     /// A folder with `templates/` and `static/` that overrides the configured theme.
     pub theme: Option<PathBuf>,
-    /// The output folder. Defaults to `dist` next to the configuration.
+    /// The output folder. Defaults to `dist` or `dist-private` next to the configuration.
     pub out: Option<PathBuf>,
     /// The method for building the demo bundle.
     pub demos: DemoMode,
@@ -39,6 +39,8 @@ pub struct BuildOptions {
     pub base_url: Option<String>,
     /// Whether drafts are included as pages.
     pub drafts: bool,
+    /// Whether to build the private edition, which has the private passages and pages, and the unreleased solutions.
+    pub with_private: bool,
     /// The cache folder, or `None` to disable caching. The cache never affects the output.
     pub cache: Option<PathBuf>,
 }
@@ -57,6 +59,7 @@ impl BuildOptions {
             strict: false,
             base_url: None,
             drafts: false,
+            with_private: false,
             cache: None,
         }
     }
@@ -73,7 +76,9 @@ impl BuildOptions {
     /// The output folder.
     #[must_use]
     pub fn out_dir(&self) -> PathBuf {
-        self.out.clone().unwrap_or_else(|| self.beside("dist"))
+        self.out
+            .clone()
+            .unwrap_or_else(|| self.beside(if self.with_private { "dist-private" } else { "dist" }))
     }
 
     /// Returns the path of `name` in the project root, without a leading `./`.

@@ -43,6 +43,7 @@ pub(crate) struct Origin {
 #[serde(rename_all = "lowercase")]
 enum Edition {
     Public,
+    Private,
 }
 
 impl Origin {
@@ -55,7 +56,23 @@ impl Origin {
 
         let config = options.config.file_name().unwrap_or_default().to_string_lossy();
         let hash = blake3::hash(format!("{config}\n{}", inside.unwrap_or_default()).as_bytes());
-        Self { edition: Edition::Public, paths: hash.to_hex().as_str()[..HASH_LENGTH].to_owned() }
+        let edition = if options.with_private { Edition::Private } else { Edition::Public };
+        Self { edition, paths: hash.to_hex().as_str()[..HASH_LENGTH].to_owned() }
+    }
+
+    /// Checks that the private edition may be written to `folder`. A host may publish a folder that has a public site.
+    ///
+    /// # Errors
+    /// Returns an error if it has a site that isn't known to be private.
+    pub(crate) fn check_private_folder(folder: &Path) -> Result<(), Error> {
+        let origin = BuildSettings::read(folder).and_then(|settings| settings.origin);
+        if !folder.join(MARKER).exists() || origin.is_some_and(|origin| origin.edition == Edition::Private) {
+            return Ok(());
+        }
+        Err(Error::Environment(format!(
+            "`{}` has a public site, which the private edition never replaces; choose another folder with `--out`",
+            displayed(folder)
+        )))
     }
 
     /// Checks that the site in `folder`, if there is one, has this origin.

@@ -30,6 +30,8 @@ pub(crate) struct BlockNames {
     /// The components whose templates are in a folder that the build doesn't read.
     unloaded: BTreeSet<String>,
     pub(crate) project: ProjectKind,
+    /// Whether the private blocks are labeled instead of hidden.
+    pub(crate) is_private_edition: bool,
 }
 
 /// What a project was written for. It decides which unknown blocks stop the build.
@@ -201,8 +203,16 @@ impl<'a> Page<'a> {
         let mut hidden_end = 0;
         let mut first_container = None;
         for block in &found.blocks {
+            let is_revealed = rules.names.is_private_edition;
+            if is_revealed
+                && block.syntax == Syntax::HtmlClass
+                && block.names().any(|class| rules.hides_class(class))
+            {
+                self.reveal_element(block);
+            }
             let Some(name) = rules.hiding_name(block) else { continue };
             match &block.end {
+                Ok(end) if is_revealed => self.reveal(block, name, *end),
                 // A block may start in another one and end after it.
                 Ok(end) if *end <= hidden_end => {}
                 Ok(end) => {

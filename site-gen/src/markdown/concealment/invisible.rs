@@ -35,7 +35,7 @@ impl Markers<'_> {
             return language != TemplateLanguage::Vue
                 && (tag.arguments.is_empty() || !dialect.has_components);
         }
-        let is_private = |class| self.blocks.hides_class(class);
+        let is_private = |class| self.blocks.hides_class(class) && !self.blocks.names.is_private_edition;
         if tag.arguments.contains("class")
             && attribute_lists::classes(tag.arguments).into_iter().any(is_private)
         {

@@ -18,6 +18,7 @@ mod invisible;
 mod known_names;
 mod markers;
 mod named_blocks;
+mod private_edition;
 mod private_names;
 pub(super) mod shortcode_bodies;
 mod statements;

@@ -53,6 +53,10 @@ pub(crate) fn published(config: &Config, file: &str) -> Option<String> {
 pub(crate) fn add(site: &Site, config: &Config, output: &mut Output) {
     // Without this file, GitHub Pages omits paths that start with an underscore or a dot.
     output.files.entry(".nojekyll".to_owned()).or_default();
+    // Git must not commit the private edition, whatever the project's own ignore file says.
+    if config.blocks.is_private_edition {
+        output.files.insert(".gitignore".to_owned(), "*\n".into());
+    }
     let Some(base) = encoded_base(config) else { return };
     let has_own_sitemap = output.files.contains_key("sitemap.xml");
     let sitemaps = if has_own_sitemap { Vec::new() } else { super::sitemap::files(site, config, &base) };

@@ -374,7 +374,19 @@ impl RenderContext<'_> {
         if document.is_none_or(|document| document.lists_pages) || lists_children {
             html += &self.listing(page);
         }
-        html + &self.hidden_parts(page) + &self.outlines(page)
+        self.edition_banner(page) + &html + &self.hidden_parts(page) + &self.outlines(page)
+    }
+
+    /// The banner is part of the text, so that every theme shows it.
+    fn edition_banner(&self, page: &Page) -> String {
+        if !self.site.settings.is_private_edition {
+            return String::new();
+        }
+        let words = self.tables.of(self.site.language(page));
+        let text = escaped(say(words, "This is the private edition. Do not publish it."));
+        format!(
+            "<div class=\"markdown-alert-warning\" role=\"note\"><p class=\"alert-title\">{text}</p></div>\n"
+        )
     }
 
     /// Renders the HTML that follows a page's text, and that only scripts and links reveal.

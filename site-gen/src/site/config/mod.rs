@@ -63,6 +63,7 @@ pub(crate) struct CopiedSettings {
     pub(crate) wants_advice: bool,
     /// Whether the project was written for another generator.
     pub(super) is_migrated: bool,
+    pub(crate) is_private_edition: bool,
 }
 
 /// What the numbers of figures, tables and blocks start with.
@@ -296,6 +297,7 @@ impl Config {
             self.has_language = true;
         }
 
+        self.blocks.is_private_edition = options.with_private;
         Self {
             frame: self.frame.or(std::mem::take(&mut project.frame), |key| self.frame_keys.contains_key(key)),
             wants_advice: !project.is_foreign(),

@@ -196,7 +196,8 @@ impl Site {
 
     /// Whether search engines are asked not to index a page.
     pub(crate) fn is_noindex(&self, page: &Page) -> bool {
-        self.publication(page).is_some_and(|it| it.is_noindex || it.visibility == Visibility::Unlisted)
+        self.settings.is_private_edition
+            || self.publication(page).is_some_and(|it| it.is_noindex || it.visibility == Visibility::Unlisted)
     }
 
     /// Records the pages that cannot be converted, so that links to them don't produce additional diagnostics.

@@ -18,7 +18,10 @@ impl Config {
     /// publish drafts, but not private files. A list in `[withhold]` replaces an inexact flag of the same name.
     pub(in crate::site) fn honors(&self, flag: &Flag) -> bool {
         let is_settled = !flag.is_exact() && self.withhold.contains_key(&flag.key);
-        !is_settled && (flag.privacy == Privacy::Private || !self.project.pages.publishes_drafts)
+        let is_included = self.blocks.is_private_edition && flag.key == "private";
+        !is_settled
+            && !is_included
+            && (flag.privacy == Privacy::Private || !self.project.pages.publishes_drafts)
     }
 
     /// Returns the flag that withholds a file that would be copied.
