@@ -1,5 +1,5 @@
-// Animates a drawing in real time. Only messages travel: any other token appears in place, and changes its place in the same frame
-// as its lines. The contents of a scrolling area move together.
+// Animates a drawing in real time. Only messages travel, and a token that was pushed out of its place. Any other token appears in
+// place, and changes its place in the same frame as its lines. The contents of a scrolling area move together.
 
 /** A message that moves farther than this between two frames has jumped, and slides instead. In drawing units. */
 const TOKEN_JUMP = 16;
@@ -78,12 +78,12 @@ function animateTokens(figure) {
       positions.set(element, now);
       if (viewBox !== previous || reducedMotion.matches) continue;
       const isMessage = element.matches(".message");
-      const offset = (last ?? tokenPosition((isMessage && source) || null))?.map((from, axis) => from - now[axis]);
+      const offset = (last ?? tokenPosition(source ?? null))?.map((from, axis) => from - now[axis]);
       // A new token is visible from its first frame, so that no line points at a hole.
       if (!offset) element.animate([{ offset: 0, opacity: 0.4 }], 200);
       // Scrolling comes last, so that it overrides the appearance of new tokens.
       else if (scroll && offset.some(Boolean)) queueMicrotask(() => scrollContents(element, offset));
-      else if (isMessage && Math.hypot(...offset) > TOKEN_JUMP) slideFrom(element, offset);
+      else if ((isMessage || !last) && Math.hypot(...offset) > TOKEN_JUMP) slideFrom(element, offset);
     }
   };
   update();
@@ -91,9 +91,9 @@ function animateTokens(figure) {
   figure.addEventListener("click", ({ target }) => {
     if (target instanceof Element && target.closest("[data-do=play]")) finish();
   });
-  // Most frames of free play only move messages, which needs no search for tokens.
+  // Most frames of free play only move messages and strips, which needs no search for tokens.
   const observer = new MutationObserver((changes) => {
-    if (!changes.every(({ target }) => target instanceof Element && target.closest(".moving"))) update();
+    if (!changes.every(({ target }) => target instanceof Element && target.closest(".moving, .scrolled"))) update();
   });
   observer.observe(figure, { subtree: true, childList: true, attributeFilter: ["transform"] });
 }

@@ -4,6 +4,9 @@ use crate::order::in_order;
 use crate::sim::Links;
 use crate::time::{RealTime, SimTime, TimeScale};
 
+/// The factor by which a [countdown](Pace::with_countdowns) is slower than real time.
+const COUNTDOWN_SLOWDOWN: u64 = 20;
+
 /// How fast a demo plays at 1×. It changes only the presentation, so seeds and links are not affected.
 ///
 /// ```
@@ -26,6 +29,8 @@ pub struct Pace {
     flight: RealTime,
     /// The longest wait that free play shows at its constant speed.
     pub(crate) wait_max: RealTime,
+    /// The longest time that a guided run spends on a wait between two steps, to show the timers running down.
+    countdown_max: RealTime,
 }
 
 impl Pace {
@@ -39,6 +44,7 @@ impl Pace {
         speedup_max: u64::MAX,
         flight: RealTime::from_millis(1_000),
         wait_max: RealTime::from_millis(4_000),
+        countdown_max: RealTime::ZERO,
     };
 
     /// The constant speed of free play, as the simulated and the real duration of a typical message.
@@ -55,6 +61,19 @@ impl Pace {
     /// Converts a duration at the normal speed to this pace's speed, rounding up.
     pub(crate) fn scale(self, duration: RealTime) -> RealTime {
         RealTime::from_micros((duration.micros() * 100).div_ceil(self.speed))
+    }
+
+    /// The least time in which a guided run plays a wait between two steps.
+    pub(crate) fn countdown(self, wait: SimTime) -> RealTime {
+        RealTime::from_micros(wait.micros().saturating_mul(COUNTDOWN_SLOWDOWN)).min(self.countdown_max)
+    }
+
+    /// Gives a guided run up to this many milliseconds for a wait between two steps, so that readers can watch timers run
+    /// down. Not a stable interface.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn with_countdowns(self, milliseconds: u16) -> Self {
+        Self { countdown_max: RealTime::from_millis(milliseconds as u64), ..self }
     }
 
     /// Sets how long a typical message takes in free play, in milliseconds. A typical message has the median of the

@@ -156,6 +156,7 @@ impl PlanInput<'_> {
             let step_time = record.at.time();
             if step_time > time {
                 let duration = pace.scale(traffic.time_to_follow(time, step_time));
+                let duration = duration.max(pace.countdown(step_time - time));
                 intervals.push(PlaybackInterval::new(IntervalKind::Flow, step, time, step_time, duration));
                 played += duration;
                 time = step_time;

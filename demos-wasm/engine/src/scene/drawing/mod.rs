@@ -83,6 +83,8 @@ struct Placed {
     token: Token,
     at: Point,
     role: Role,
+    /// The point from which the token slides when it appears.
+    from: Option<Point>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -99,13 +101,17 @@ pub(crate) enum Role {
 #[derive(Debug, Clone)]
 enum Backdrop {
     Region(Rect, Color, Style),
-    /// The SVG path data and color of an outline around a group of actors.
-    Outline(String, Color),
+    /// The SVG path data, color, and style of an outline around a group of actors.
+    Outline(String, Color, Style),
     /// The path data of the area under a chart's line.
     Area(String, Color),
     Line(Line),
     /// A scrolling area, and the position of the origin of its contents.
     Scroll(Rect, Point),
+    /// Marks at their centers, and how far they have scrolled.
+    Strip(i64, Vec<(Token, Point)>),
+    /// An area that chooses a node as the answer to a question.
+    Choice(Rect, NodeId),
 }
 
 /// A picture of one instant of a demo, in one arrangement. Create a drawing with
@@ -244,6 +250,13 @@ impl Drawing {
         self.place(token, at.into(), Role::Held(node))
     }
 
+    /// Like [`Drawing::hold`], for a token that has been pushed out of the place `from`, and slides from there when it
+    /// appears. Not a stable interface.
+    #[doc(hidden)]
+    pub fn hold_displaced(&mut self, node: NodeId, token: Token, from: Point, at: Point) {
+        self.tokens.push(Placed { token, at, role: Role::Held(node), from: Some(from) });
+    }
+
     /// Adds a token that no node holds, such as a label. Returns its area.
     pub fn put(&mut self, token: impl Into<Token>, at: impl Into<Point>) -> Rect {
         self.place(token.into(), at.into(), Role::Annotation)
@@ -262,7 +275,7 @@ impl Drawing {
             Align::Center => at,
             Align::End => at.offset(-width / 2, 0),
         };
-        self.tokens.push(Placed { token, at, role });
+        self.tokens.push(Placed { token, at, role, from: None });
         Rect::around(at, width, height)
     }
 
@@ -294,10 +307,11 @@ impl Drawing {
         self.backdrops.push(Backdrop::Region(rect, color, style));
     }
 
-    /// Adds a tinted and outlined polygon with rounded corners, behind the actors and tokens. Not a stable interface.
+    /// Adds a tinted and outlined polygon with rounded corners, behind the actors and tokens. Its outline may be
+    /// [dashed](Style::Dashed). Not a stable interface.
     #[doc(hidden)]
-    pub fn polygon(&mut self, corners: &[Point], color: Color) {
-        self.backdrops.push(Backdrop::Outline(elements::outline::rounded(corners), color));
+    pub fn polygon(&mut self, corners: &[Point], color: Color, style: Style) {
+        self.backdrops.push(Backdrop::Outline(elements::outline::rounded(corners), color, style));
     }
 
     /// Declares that the contents of `area` are drawn relative to `origin`. When the origin changes, the page slides every
@@ -312,7 +326,7 @@ impl Drawing {
     /// for outlines that overlap.
     pub fn outline(&mut self, members: &[NodeId], color: Color, padding: i64) -> Option<Rect> {
         let (data, bounds) = elements::outline::around(&self.actors, members, padding)?;
-        self.backdrops.push(Backdrop::Outline(data, color));
+        self.backdrops.push(Backdrop::Outline(data, color, Style::Outline));
         Some(bounds)
     }
 

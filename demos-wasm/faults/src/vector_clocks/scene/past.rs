@@ -4,7 +4,7 @@ use super::layout::Layout;
 use crate::vector_clocks::EVERYONE;
 use crate::vector_clocks::ghost::{GhostState, name};
 use crate::vector_clocks::node::clock::{PROCESSES, Vector};
-use demos_engine::scene::drawing::{Align, Color, Drawing, Token};
+use demos_engine::scene::drawing::{Align, Color, Drawing, Style, Token};
 use demos_engine::sim::NodeId;
 
 /// The colors of the first and the second event in focus. No process has them.
@@ -47,6 +47,11 @@ impl Past {
         self.on(process).last().is_some_and(|last| event <= *last)
     }
 
+    /// The style of the outline. The two colors are one gray on paper, so the second past is dashed.
+    pub(super) fn style(&self) -> Style {
+        if self.color == SHADES[1] { Style::Dashed } else { Style::Outline }
+    }
+
     /// The vector that the event should have.
     pub(super) fn counts(&self) -> Vector {
         Vector(EVERYONE.map(|id| self.on(id).len() as u64))
@@ -67,7 +72,8 @@ impl Past {
         let last = EVERYONE.iter().rposition(is_shaded).unwrap_or(0);
         let edge = |id: &NodeId| {
             let end = self.on(*id).last().map_or(0, |event| reach(*event));
-            (layout.lane(*id), end.clamp(layout.start + 10, layout.end() + 2) - inset)
+            // The captions of two events leave little room between them, even for a single outline.
+            (layout.lane(*id), end.clamp(layout.start + 10, layout.end() + 2) + 1 - inset / 2)
         };
         let edges: Vec<(i64, i64)> = EVERYONE[first..=last].iter().map(edge).collect();
 
@@ -85,7 +91,8 @@ impl Past {
             }
         }
         corners.extend([(bottom_end, bottom), (start, bottom)]);
-        drawing.polygon(&Vec::from_iter(corners.into_iter().map(|(x, y)| layout.point(x, y))), self.color);
+        let corners = Vec::from_iter(corners.into_iter().map(|(x, y)| layout.point(x, y)));
+        drawing.polygon(&corners, self.color, self.style());
 
         // The label is outside the outline. A phone has room for it only between the people and the lanes.
         let label = Token::text(format!("{}’s past", name(self.event))).bold().color(self.color);

@@ -64,7 +64,7 @@ fn vector(drawing: &mut Drawing, place: Place, past: &Past, mark: &dyn Fn(NodeId
     let ends = [ANN, CARA].map(|id| Rect::around(position(drawing, place, id), 0, 0));
     let Rect { x, y, width, height, .. } = ends[0].union(ends[1]);
     let (dx, dy) = drawing.pick((25, 30), (19, 15));
-    drawing.region(Rect::new(x - dx, y - dy, width + 2 * dx, height + 2 * dy), past.color, Style::Outline);
+    drawing.region(Rect::new(x - dx, y - dy, width + 2 * dx, height + 2 * dy), past.color, past.style());
     heading(drawing, place, &format!("{}’s vector", name(past.event)), past.color);
 
     for id in EVERYONE {

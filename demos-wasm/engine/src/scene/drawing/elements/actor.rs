@@ -114,6 +114,12 @@ impl Actor {
         }
     }
 
+    /// Moves an actor that no container places.
+    #[must_use]
+    pub fn at(self, center: impl Into<Point>) -> Self {
+        Self { center: center.into(), ..self }
+    }
+
     /// Sets the width and height of the silhouette.
     #[must_use]
     pub fn size(self, size: (i64, i64)) -> Self {

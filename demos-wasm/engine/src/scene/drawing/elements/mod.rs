@@ -12,6 +12,7 @@
 //! 8. `chart` plots values.
 //! 9. `controls` has buttons, switches, and text boxes.
 //! 10. `emphasis` links an object to its words in the narration.
+//! 11. `strip` has marks that scroll together.
 
 pub(super) mod actor;
 pub(super) mod chart;
@@ -22,4 +23,5 @@ pub(super) mod lanes;
 pub(super) mod line;
 pub(super) mod outline;
 pub(super) mod silhouette;
+pub(super) mod strip;
 pub(super) mod token;

@@ -128,7 +128,7 @@ impl Drawing {
 
     pub(super) fn token_in(&mut self, area: Rect, token: Token, align: (Align, Align), role: Role) -> Rect {
         let rect = aligned(area, self.size_of(&token), align);
-        self.tokens.push(crate::scene::drawing::Placed { token, at: rect.center(), role });
+        self.tokens.push(crate::scene::drawing::Placed { token, at: rect.center(), role, from: None });
         rect
     }
 

@@ -15,6 +15,9 @@ const RING_MAX: usize = 9;
 /// use.
 const WIRED_MAX: usize = 5;
 
+/// The least space between the captions of two peers on one line, so that they don't read as one phrase.
+const CAPTION_GAP: i64 = 24;
+
 /// The method by which an actor is positioned, which determines how its caption is drawn.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Placement {
@@ -176,15 +179,19 @@ impl Painter<'_> {
                 (Rect::around(Point { x, ..at }, width, height), extent.grown(*gap))
             });
 
-            let mut free = rects
+            let free = rects
                 .filter(|(rect, peer)| self.is_free(*rect) && !rect.overlaps(*peer))
                 .map(|(rect, _)| rect);
+            let touches_caption = |rect: &Rect| {
+                let line = Rect::around(rect.center(), rect.width + 2 * CAPTION_GAP, rect.height);
+                self.captions.iter().any(|(_, other)| other.overlaps(line))
+            };
             let is_clear = |rect: &Rect| {
                 self.regions.iter().all(|region| region.contains(actor.center) || !region.overlaps(*rect))
                     && !actors.iter().any(|other| self.covers_cut(*rect, actor, other))
             };
 
-            if let Some(rect) = free.clone().find(is_clear).or_else(|| free.next()) {
+            if let Some(rect) = free.min_by_key(|rect| (touches_caption(rect), !is_clear(rect))) {
                 self.token(
                     &caption,
                     rect.center(),

@@ -183,13 +183,13 @@ impl Drawing {
         match shape {
             Backdrop::Line(line) => line.is_above_actors,
             Backdrop::Region(rect, ..) => self.actors.iter().any(|actor| actor.body().encloses(*rect)),
-            Backdrop::Outline(..) | Backdrop::Area(..) | Backdrop::Scroll(..) => false,
+            _ => false,
         }
     }
 
     /// Paints a token and its control, and records its area for later elements to avoid. The tokens of a hidden node
     /// are skipped, and those of a crashed node are gray.
-    fn paint_token(&self, painter: &mut Painter<'_>, Placed { token, at, role }: &Placed) {
+    fn paint_token(&self, painter: &mut Painter<'_>, Placed { token, at, role, from }: &Placed) {
         let context = painter.context;
         let (width, height) = self.size_of(token);
         let plain = Inherited::new(Color::Ink).with_halo();
@@ -205,7 +205,7 @@ impl Drawing {
                 let fading = if token.is_durable { " faded durable" } else { " faded" };
                 put!(painter.html, "<g class=\"token{}\"", if is_down { fading } else { "" });
                 let key = format!("{} {}", node.code(), token.identity());
-                painter.movable(&key, *at, None, &|painter| {
+                painter.movable(&key, *at, *from, &|painter| {
                     painter.token(token, ORIGIN, inherited);
                 });
             }
@@ -397,10 +397,13 @@ impl Painter<'_> {
             Backdrop::Region(rect, color, Style::Dashed) => self.rect("line dashed", *color, *rect, 10),
             Backdrop::Region(rect, color, Style::Soft) => self.rect("wash", *color, *rect, 12),
             Backdrop::Region(rect, color, style) => self.styled_rect(*style, *color, *rect, 3),
-            Backdrop::Outline(data, color) => self.path("group", *color, data),
+            Backdrop::Outline(data, color, Style::Dashed) => self.path("group dashed", *color, data),
+            Backdrop::Outline(data, color, _) => self.path("group", *color, data),
             Backdrop::Area(data, color) => self.path("wash", *color, data),
             Backdrop::Line(line) => self.line(line),
             Backdrop::Scroll(area, origin) => self.scroll_area(*area, *origin),
+            Backdrop::Strip(scrolled, marks) => self.strip(*scrolled, marks),
+            Backdrop::Choice(area, node) => self.choice_area(*area, *node),
         }
     }
 }
