@@ -112,7 +112,7 @@ const RESUMED: CueOf<Etcd> = Cue {
     act: |_| Vec::new(),
     say: |now| match decisive(now) {
         Some(Message::News(asked, ..)) => format!(
-            "The shop watches again from revision {asked}, and etcd sends the changes that it still has."
+            "The shop watches again from revision {asked}, the first that it hasn’t seen, and etcd sends the changes that it still has."
         ),
         Some(Message::Compacted(asked)) => {
             format!("The shop watches again from revision {asked}, which is gone, so etcd returns an error.")

@@ -94,7 +94,7 @@ const WAKE: CueOf<Lock> = Cue {
     say: |now| {
         let [frozen, _] = paused_and_other(now);
         format!(
-            "{frozen} resumes, unaware that its lease has expired, and is about to write{}.",
+            "{frozen} resumes, unaware that its pause has outlasted its lease, and is about to write{}. Watch the orders in the file.",
             with_old_token(now, frozen)
         )
     },

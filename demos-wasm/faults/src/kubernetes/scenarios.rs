@@ -179,8 +179,8 @@ const CUT_OFF: ScenarioOf<Kubernetes> = Scenario {
                 ),
                 _ => format!(
                     "After {} without a heartbeat, a replacement is running on node 2. Node 1 never \
-                     learned of the eviction, so two pods are running, but only the new pod is in the \
-                     Service’s endpoints.{}",
+                     learned of the eviction. Compare the nodes with the API server: two pods are running, but only \
+                     the new pod is in the Service’s endpoints.{}",
                     silence(now),
                     replacement_name(now)
                 ),

@@ -96,7 +96,7 @@ const LOST_RESPONSE: &[CueOf<UncertainCall>] = &[
                 .collect()
         },
         say: |_| {
-            "Payment has charged Ann €30, but its response is lost. The shop is still waiting.".to_owned()
+            "Compare the two sides. Payment has charged Ann €30, but its response is lost, so the shop is still waiting.".to_owned()
         },
     },
     wait(
@@ -108,7 +108,7 @@ const LOST_RESPONSE: &[CueOf<UncertainCall>] = &[
             match lamps(now, ANN) {
             2.. => "The shop timed out and retried. Payment treats the retry as a new request and charges another €30.".to_owned(),
             _ if now.ghost.known > 0 => {
-                "The shop retried with the same idempotency key. Payment recognizes the key and responds without charging again."
+                "The retry has the same idempotency key as the first request. Payment recognizes it and responds without charging again."
                     .to_owned()
             }
             _ => "The shop timed out and told Ann that the payment failed.".to_owned(),
@@ -288,7 +288,7 @@ const STORM: ScenarioOf<UncertainCall> = Scenario {
             say: |now| {
                 let cause = if retries(now) { ", many of them retries" } else { "" };
                 format!(
-                    "Payment resumes at full speed, with a backlog of {} requests{cause}.",
+                    "Payment resumes at full speed, with a backlog of {} requests{cause}. Compare the load with the capacity line.",
                     backlog(now.world)
                 )
             },

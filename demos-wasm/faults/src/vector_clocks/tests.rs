@@ -335,3 +335,14 @@ fn the_arithmetic_on_screen_is_right_when_actions_overlap() {
     }
     assert!(merges >= minimum && whole_receipts >= minimum, "{merges}, {whole_receipts}");
 }
+
+#[test]
+fn one_of_two_pasts_is_dashed_so_that_they_differ_in_gray() {
+    let run = guided("scenario=photo");
+    let mut html = demos_engine::view::Html::new();
+    run.static_picture(Arrangement::Wide, run.now().time(), &mut html);
+
+    for outline in ["<path class=\"group c-teal\"", "<path class=\"group dashed c-pink\""] {
+        assert_eq!(html.as_str().matches(outline).count(), 1, "{outline}");
+    }
+}

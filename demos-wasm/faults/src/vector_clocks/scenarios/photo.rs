@@ -43,7 +43,7 @@ pub(crate) fn captions(moment: &Moment<'_, VectorClocks>) -> Vec<&'static str> {
 
 const ANSWERS: &[&str] = &["0", "2", "3"];
 
-pub(super) const RUN: ScenarioOf<VectorClocks> = Scenario {
+pub(crate) const RUN: ScenarioOf<VectorClocks> = Scenario {
     questions: &[Question {
         id: "what-cara-knows",
         text: "S1 has shared a photo (b) and deleted it (c), so her entry is 3. S2 will forward the photo to S3. What will S1’s entry be in S3’s vector?",
@@ -51,7 +51,7 @@ pub(super) const RUN: ScenarioOf<VectorClocks> = Scenario {
         judge: |now, _, _| {
             let known = clock(now, CARA).0[ANN.index()].to_string();
             let because = format!(
-                "S2 passed on the {known} from S1’s message. No message left S1 after she deleted the photo."
+                "S1’s entry is {known} in h’s vector, but 3 in c’s. No message left S1 after the deletion, so c is outside h’s past."
             );
             Judgement {
                 right: ANSWERS.iter().position(|answer| *answer == known).map(Choice::Answer),
@@ -71,13 +71,22 @@ pub(super) const RUN: ScenarioOf<VectorClocks> = Scenario {
             },
             say: |_| String::new(),
         },
-        Cue { when: has_arrived, act: |_| Vec::new(), say: merge },
+        Cue {
+            when: has_arrived,
+            act: |_| Vec::new(),
+            say: |now| {
+                format!(
+                    "S2 views the photo (e). The events that led to e are shaded. Count them on each lane, and you have his vector: {}.",
+                    clock(now, BEN)
+                )
+            },
+        },
         Cue {
             when: has_arrived,
             act: |_| vec![Request(BEN, send(CARA))],
             say: |now| {
                 format!(
-                    "S2 forwards the photo, and his message carries {}. Each entry counts the shaded events on one lane. The deletion isn’t shaded, because he hasn’t heard of it.",
+                    "S2 forwards the photo, and his message carries {}. The deletion isn’t shaded, because he hasn’t heard of it.",
                     clock(now, BEN)
                 )
             },
@@ -86,12 +95,7 @@ pub(super) const RUN: ScenarioOf<VectorClocks> = Scenario {
         Cue {
             when: has_arrived,
             act: |_| vec![Request(CARA, COUNT)],
-            say: |now| {
-                format!(
-                    "S3 logs in, gets the photo, and likes it. Count the shaded events on each lane, and you have her vector: {}.",
-                    clock(now, CARA)
-                )
-            },
+            say: |now| format!("No process sees the shading. {}", merge(now)),
         },
         Cue {
             when: has_arrived,

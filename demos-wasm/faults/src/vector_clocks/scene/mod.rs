@@ -64,6 +64,15 @@ impl Focus {
         }
     }
 
+    /// The photo story counts shaded events first, and shows how a process computes that count only at its second message.
+    fn of_lesson(moment: &Moment<'_, VectorClocks>) -> Option<Self> {
+        let ghost = moment.ghost;
+        let step = moment.log.lesson_step().filter(|_| moment.log.scenario() == photo::RUN.id)?;
+        let receive = ghost.events.len().checked_sub(1).filter(|_| ghost.comparison.is_none())?;
+        let Kind::Receive(send) = ghost.events[receive].kind else { return None };
+        Some(if step <= 1 { Self::Count(receive) } else { Self::Merge { receive, send } })
+    }
+
     fn events(self) -> Vec<usize> {
         match self {
             Self::Start => Vec::new(),
@@ -98,7 +107,7 @@ pub(super) fn draw(moment: &Moment<'_, VectorClocks>) -> Scene {
     let drawing = Layout::drawing(moment);
     let layout = Layout::of(&drawing);
     let selection = Selection::read(moment.selected(), ghost.events.len());
-    let focus = Focus::of(ghost, selection);
+    let focus = Focus::of_lesson(moment).unwrap_or_else(|| Focus::of(ghost, selection));
     let pasts = focus.events().into_iter().zip(SHADES).map(|(event, color)| Past::of(ghost, event, color));
     let axis = place(moment);
     let offset = scroll(&axis, ghost.events.len(), layout.columns, selection.page);
