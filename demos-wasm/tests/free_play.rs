@@ -230,10 +230,3 @@ fn the_cross_of_a_dropped_message_stays_where_the_message_was() {
     let slow = LinkFault::Slow as u8;
     assert_eq!(cross(&format!("play:200,drop:#,trouble:65:1:{slow}")), place);
 }
-
-#[test]
-fn crashed_servers_do_not_count_toward_a_side_that_can_commit() {
-    let can_commit = |actions| pictures("raft-election", "", actions)[0].contains(">can commit<");
-    assert!(can_commit("isolate:1,request:1:"));
-    assert!(!can_commit("crash:2,crash:3,isolate:1,request:1:"));
-}

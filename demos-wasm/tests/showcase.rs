@@ -5,7 +5,7 @@ use demos::page::{FigureFacts, Host, LiveDemo};
 use demos::player::{Player, open, parse_settings, preview};
 use demos::sim::{NodeId, Rng};
 
-const HOME: &str = "seed=7;showcase=true;scenario=leader-crash";
+const HOME: &str = "seed=7;showcase=true;scenario=hello";
 
 fn home() -> Player {
     Player::new(find_run("raft-election").unwrap(), "f", parse_settings(HOME), None).unwrap()

@@ -138,10 +138,12 @@ const INJECT_FAULTS: &str = "const figure = frames[0].document.querySelector('fi
     };
     figure.querySelector('[data-do=lab][aria-expanded=false]')?.click();
     figure.querySelectorAll('details').forEach((part) => (part.open = true));
+    // An idle link appears only while one of its nodes is selected.
+    press('select:1');
     if (!figure.querySelector('.link')) return;
-    for (const command of ['select:1', 'skew:1:300', 'pause:1', 'select:2']) press(command);
+    for (const command of ['skew:1:300', 'pause:1', 'select:2']) press(command);
     press('rate:2', '110');
-    for (const command of ['link:1:2', 'trouble:1:2:0', 'trouble:1:2:1', 'trouble:2:1:3', 'link:2:3', 'cut:2:3', 'trouble:3:2:2'])
+    for (const command of ['link:1:2', 'trouble:1:2:0', 'trouble:1:2:1', 'trouble:2:1:3', 'select:2', 'link:2:3', 'cut:2:3', 'trouble:3:2:2'])
       press(command)";
 
 /// Runs [`INJECT_FAULTS`], and returns the position after the last fault.
@@ -425,11 +427,13 @@ fn a_line_drawn_over_the_picture_with_the_mouse_cuts_links() {
         open(&browser, &server, "raft-election").await;
         let gates = "document.querySelectorAll('.picture :is(.wall, .barrier)').length";
         assert_eq!(browser.script(&format!("return {gates}")).await, 0);
-        // The picture has a headline from the first step on.
-        browser.script("document.querySelector('.player').dispatchEvent(new CustomEvent('command', { detail: 'next' }))").await;
-        // Drag from the picture's headline, across the cluster, to server S1 at the top.
+        // Drag from the name of the last row, across the cluster, to server S1 at the top.
         browser
-            .drag(&format!("{FIGURE} .picture .conclusion"), &format!("{FIGURE} .node[data-key=S1]"), false)
+            .drag(
+                &format!("{FIGURE} .picture .label:nth-child(5)"),
+                &format!("{FIGURE} .node[data-key=S1]"),
+                false,
+            )
             .await;
         browser.until(&format!("{gates} >= 1")).await;
         assert_eq!(
@@ -450,7 +454,7 @@ fn a_pressed_control_is_legible_on_hover() {
         open(&browser, &server, "raft-election").await;
         browser.open_lab().await;
         browser
-            .script("// A link is drawn once it has carried a message.
+            .script("// A link is drawn once a candidate uses it.
                  for (let step = 0; step < 50 && !document.querySelector('.link'); step++) document.querySelector('[data-do=next]').click();
                  document.querySelector('.link').dispatchEvent(new MouseEvent('click', { bubbles: true }))")
             .await;

@@ -87,8 +87,7 @@ fn a_demo_page_links_to_every_guided_run_and_mission_and_each_link_opens() {
         let listed = demo.scenarios().len() - demo.run().map_or(0, |figure| figure.superseded_runs().len());
         let free_play = usize::from(demo.run().is_some());
         assert_eq!(links.len(), free_play + listed + demo.missions().len(), "{id}");
-        for (_, better) in
-            [("paxos", "overlap"), ("raft-log", "majority")].into_iter().filter(|it| it.0 == id)
+        for (_, better) in [("paxos", "overlap"), ("raft-log", "commit")].into_iter().filter(|it| it.0 == id)
         {
             let settings = values(html, "data-settings").next().unwrap();
             assert!(settings.contains(&format!("scenario={better}")), "{id} opens {settings}");

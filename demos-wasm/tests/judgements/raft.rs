@@ -28,6 +28,22 @@ fn holders(run: &DemoRun) -> usize {
     1 + known.filter(has_entry).map(|ack| ack.from).collect::<BTreeSet<_>>().len()
 }
 
+fn first_election(run: &DemoRun) -> Choice {
+    match (leaders(run).2, narration_contains(run, "becomes the leader of term 1")) {
+        (None, _) => Choice::Answer(2),
+        (Some(_), is_first) => first_if(is_first),
+    }
+}
+
+fn copies_of_five(run: &DemoRun) -> Choice {
+    match holders(run) {
+        0 => UNKNOWN,
+        1 => Choice::Answer(0),
+        3 => Choice::Answer(1),
+        _ => Choice::Answer(2),
+    }
+}
+
 pub(super) const TRUTHS: &[Truth] = &[
     ("raft", "first-leader", |run| server(leaders(run).2)),
     ("raft", "after-the-crash", |run| match leaders(run).2 {
@@ -37,12 +53,19 @@ pub(super) const TRUTHS: &[Truth] = &[
         _ => Choice::Answer(0),
     }),
     ("raft", "next-leader", |run| server(leaders(run).2)),
-    ("raft", "equal-timeouts", |run| {
-        match (leaders(run).2, narration_contains(run, "becomes the leader of term 1")) {
-            (None, _) => Choice::Answer(2),
-            (Some(_), is_first) => first_if(is_first),
-        }
+    ("raft", "first-to-notice", |run| {
+        let mut after_crash =
+            run.records()[..run.position()].iter().skip_while(|record| !record.sentence.contains("crashes"));
+        let timeout = after_crash.find(|record| record.sentence.contains("reaches its election timeout"));
+        server(timeout.and_then(|record| record.node))
     }),
+    ("raft", "five-writes", |run| {
+        let log = leaders(run).2.map(|leader| cell(run, &leader.to_string(), "log")).unwrap_or_default();
+        Choice::Answer(if log.contains("write of 5") { 2 } else { usize::from(log.contains("write of")) })
+    }),
+    ("raft", "equal-timeouts", first_election),
+    ("raft", "when-elected", first_election),
+    ("raft", "whose-write", |run| first_if(cell(run, "S5", "log").contains("write of 2"))),
     // The second write goes to the old leader, and the third to the majority side.
     ("raft", "which-write", |run| first_if(cell(run, "S1", "log").contains("write of 2"))),
     ("raft", "returning-server", |run| first_if(leadership_count(run) == 1)),
@@ -57,12 +80,8 @@ pub(super) const TRUTHS: &[Truth] = &[
         count if count == run.nodes() => Choice::Answer(2),
         _ => Choice::Answer(1),
     }),
-    ("raft", "enough-copies", |run| match holders(run) {
-        0 => UNKNOWN,
-        1 => Choice::Answer(0),
-        3 => Choice::Answer(1),
-        _ => Choice::Answer(2),
-    }),
+    ("raft", "enough-copies", copies_of_five),
+    ("raft", "when-ok", copies_of_five),
     ("raft", "other-logs", |run| {
         // Ignore commit status when comparing logs, because servers may differ in which entries they know to be
         // committed.

@@ -144,6 +144,7 @@ impl Subject for Election {
         options::NO_OP,
     ];
     const SCENARIOS: &'static [ScenarioOf<Raft>] = scenarios::ELECTION;
+    const SUPERSEDED_RUNS: &'static [&'static str] = &["split-vote", "partition"];
     const MAIN_OPTION: Option<&'static str> = Some(options::PRE_VOTE.name);
     const MISSIONS: &'static [MissionOf<Raft>] = scenarios::ELECTION_MISSIONS;
     const INVARIANTS: &'static [Invariant<Member, GhostState>] = invariants::FIGURE_3;
@@ -182,6 +183,7 @@ impl Subject for Replication {
         options::PRE_VOTE,
         options::CHECK_QUORUM,
         options::NO_OP,
+        options::REMEMBER_LEADER,
     ];
     const SCENARIOS: &'static [ScenarioOf<Raft>] = scenarios::LOG;
     const FREE_PLAY: &'static ScenarioOf<Raft> = &scenarios::LOG_FREE_PLAY;
@@ -191,7 +193,7 @@ impl Subject for Replication {
     const MAIN_OPTION: Option<&'static str> = Some(options::READS.name);
     const NAMES: &'static [(NodeId, &'static str)] =
         &[(NodeId::client(0), "Ann"), (NodeId::client(1), "Ben"), (NodeId::client(2), "Cara")];
-    const SUPERSEDED_RUNS: &'static [&'static str] = &["write"];
+    const SUPERSEDED_RUNS: &'static [&'static str] = &["write", "majority"];
     const MISSIONS: &'static [MissionOf<Raft>] = scenarios::LOG_MISSIONS;
     const INVARIANTS: &'static [Invariant<Member, GhostState>] = invariants::WITH_CLIENTS;
     const MODEL: Model = Model { options: &[options::NODES.is(3), options::CLIENTS.is(2)], bounds: BOUNDS };
@@ -344,7 +346,7 @@ impl<S: Subject> Demo for RaftDemo<S> {
     const MAIN_FAULTS: &'static [FaultTool] =
         &[FaultTool::Crash, FaultTool::Partition, FaultTool::Timeout, FaultTool::Drop];
     // Free play runs 34 times slower than real time, so its longest election timeout of 300 ms takes just over 10 s.
-    const PACE: Pace = Pace::NORMAL.with_flight_time(600).with_speedup_after(12_500);
+    const PACE: Pace = Pace::NORMAL.with_flight_time(600).with_speedup_after(12_500).with_countdowns(2_000);
     const NAMES: &'static [(NodeId, &'static str)] = S::NAMES;
     const NEUTRAL_WORDS: Option<NeutralWords> = Some(&[]);
     const PEOPLE: &'static [NodeId] = &[NodeId::client(0), NodeId::client(1), NodeId::client(2)];
@@ -469,7 +471,13 @@ impl<S: Subject> Demo for RaftDemo<S> {
     }
 
     fn showcase(&self, moment: &Moment<'_, Self>) -> Option<Showcase> {
-        Some(super::scene::showcase::showcase(moment.drawing(), moment.world, moment.log, moment.messages()))
+        Some(scene::showcase::showcase(
+            moment.drawing(),
+            moment.world,
+            moment.ghost,
+            moment.log,
+            moment.messages(),
+        ))
     }
 
     fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
@@ -486,7 +494,13 @@ impl<S: Subject> Demo for RaftDemo<S> {
         let drawing = moment.drawing();
         let origin = |id| {
             let transit = moment.message(id)?;
-            Some(scene::Origin { is_heartbeat: transit.message.is_heartbeat(), sent_step: transit.sent_step })
+            let message = transit.message;
+            let leader_term = matches!(message, Message::AppendEntries(_)).then(|| message.term());
+            Some(scene::Origin {
+                is_heartbeat: message.is_heartbeat(),
+                leader_term,
+                sent_step: transit.sent_step,
+            })
         };
         let cluster =
             scene::Cluster::new(moment.world, moment.ghost, moment.log).for_drawing(&drawing, &origin, focus);

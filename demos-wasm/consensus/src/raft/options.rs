@@ -58,6 +58,10 @@ pub(super) const NO_OP: OptionSpec = addition(
     "no-op",
     "a new leader appends a no-op entry (Raft paper, §8); always on for ReadIndex and lease reads",
 );
+pub(super) const REMEMBER_LEADER: OptionSpec = addition(
+    "remember-leader",
+    "a client sends its next request to the server that answered its last, instead of the one that it tried last",
+);
 pub(super) const ONE_VOTE: OptionSpec =
     OptionSpec::rule("one-vote", "a server votes at most once per term (Raft paper, §5.2)");
 pub(super) const VOTE_DURABLE: OptionSpec = OptionSpec::rule(
@@ -136,6 +140,7 @@ pub(super) const LABELS: &[OptionLabel] = &[
     PRE_VOTE.label("PreVote"),
     CHECK_QUORUM.label("CheckQuorum"),
     NO_OP.label("No-op entry"),
+    REMEMBER_LEADER.label("Clients remember the leader"),
     ONE_VOTE.label("One vote per term"),
     VOTE_DURABLE.label("Durable votes"),
     UP_TO_DATE.label("Election restriction"),
@@ -191,6 +196,7 @@ pub(super) fn config(values: &Values) -> Config {
         snapshot_after: read(values, SNAPSHOT),
         retry_after: retry..=retry,
         tries: read(values, TRIES),
+        remembers_leader: read(values, REMEMBER_LEADER),
         rules: Rules {
             one_vote_per_term: read(values, ONE_VOTE),
             vote_is_durable: read(values, VOTE_DURABLE),

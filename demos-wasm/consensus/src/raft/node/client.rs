@@ -47,8 +47,11 @@ impl Client {
         match event {
             Event::Command(Command::Operate(operation)) => self.begin(operation, out),
             Event::Timeout(Timer::Retry) => self.retry_next_server(out),
-            Event::Receive { message: Message::Response { serial, outcome }, .. } => {
+            Event::Receive { from, message: Message::Response { serial, outcome } } => {
                 if self.requests.waits_for(serial) {
+                    if self.config.remembers_leader {
+                        self.leader = from;
+                    }
                     explain!(routine, out, "receives the response: {}", told(outcome));
                     self.end(outcome, out);
                 }

@@ -119,6 +119,8 @@ pub struct Config {
     pub retry_after: RangeInclusive<u64>,
     /// The number of attempts that a client makes before it gives up. Must be at least 1.
     pub tries: u8,
+    /// Whether a client returns to the server that answered it, even if it has tried others since (dissertation §6.2).
+    pub remembers_leader: bool,
     /// The enabled safety rules.
     pub rules: Rules,
     /// The enabled extensions.
@@ -146,6 +148,7 @@ impl Config {
             snapshot_after: 0,
             retry_after: 200..=200,
             tries: 5,
+            remembers_leader: false,
             rules: Rules::ALL,
             additions: Additions::default(),
         }

@@ -120,7 +120,7 @@ pub(super) const CONFLICT: ScenarioOf<Raft> = Scenario {
                 let check =
                     if is_checked(now) { "S2 must have that entry too" } else { "S2 won’t check it" };
                 format!(
-                    "The partition heals. S1’s heartbeat states that its log has term 2 at index 4. {check}."
+                    "The partition heals. S1’s heartbeat states that its log has term 2 at index 4, the framed entry. {check}."
                 )
             },
         },

@@ -7,7 +7,8 @@ use super::{
     judge_election_race, leader, leader_or_first, list, next_to, nothing, opened_with_one_entry, options,
     others, requests, server, settled,
 };
-use demos_engine::sim::NodeId;
+use demos_engine::lesson::Choice;
+use demos_engine::sim::{NodeId, Record};
 
 /// Lists the names of the other candidates in the same term as server `id`, or returns `None` if there are none.
 fn rivals(now: &NowOf<'_, Raft>, id: NodeId) -> Option<String> {
@@ -27,7 +28,7 @@ pub(super) const ELECTION: ScenarioOf<Raft> = Scenario {
         text: "The servers have just started, each with a random election timeout. Which one becomes the \
                leader?",
         choices: Choices::Server {
-            hint: "Select a server. The arc around it shows the time left on its timer.",
+            hint: "Select a server. Its bar shows the time left on its timer.",
             flag: "leader",
         },
         judge: judge_election_race,
@@ -97,6 +98,29 @@ pub(super) const ELECTION: ScenarioOf<Raft> = Scenario {
     ],
 };
 
+/// Judges in which election a leader is elected, if in any.
+pub(super) fn judge_split_vote(now: &NowOf<'_, Raft>, _: &[Record], _: Choice) -> Judgement {
+    match now.ghost.leaders().first() {
+        None => {
+            let term = server(now, NodeId(0)).term();
+            Judgement::answer(
+                2,
+                format!("In term {term}, the servers still time out together, and each votes for itself."),
+            )
+        }
+        Some(elected) => {
+            let answer = usize::from(elected.term > Term(1));
+            Judgement::answer(
+                answer,
+                format!(
+                    "{}’s timer ran out before the others, so it was elected in term {}.",
+                    elected.id, elected.term
+                ),
+            )
+        }
+    }
+}
+
 pub(super) const SPLIT_VOTE: ScenarioOf<Raft> = Scenario {
     id: "split-vote",
     title: "Equal timeouts",
@@ -108,27 +132,7 @@ pub(super) const SPLIT_VOTE: ScenarioOf<Raft> = Scenario {
             "After a few more elections",
             "Never, while the timeouts stay equal",
         ]),
-        judge: |now, _, _| match now.ghost.leaders().first() {
-            None => {
-                let term = server(now, NodeId(0)).term();
-                Judgement::answer(
-                    2,
-                    format!(
-                        "In term {term}, the servers still time out together, and each votes for itself."
-                    ),
-                )
-            }
-            Some(elected) => {
-                let answer = usize::from(elected.term > Term(1));
-                Judgement::answer(
-                    answer,
-                    format!(
-                        "{} timed out slightly before the others and was elected in term {}.",
-                        elected.id, elected.term
-                    ),
-                )
-            }
-        },
+        judge: judge_split_vote,
     }],
     answer: "Every election ends in a split vote. This is a livelock: safety holds, but the cluster makes \
              no progress. Raft randomizes election timeouts to break the tie.",

@@ -12,6 +12,8 @@ mod missions;
 mod quorum;
 mod restriction;
 mod rules;
+mod timers;
+mod writes;
 
 use super::demo::Raft;
 use super::ghost::acting_leader;
@@ -28,10 +30,13 @@ pub(super) use free_play::{
 pub(super) use missions::{
     ELECTION as ELECTION_MISSIONS, LOG as LOG_MISSIONS, MEMBERSHIP as MEMBERSHIP_MISSIONS,
 };
+pub(super) use timers::{HELLO, WHO_NOTICES};
 
 /// The scenarios for `raft-election`.
 pub(super) const ELECTION: &[ScenarioOf<Raft>] = &[
     elections::ELECTION,
+    timers::WHO_NOTICES,
+    timers::EQUAL_TIMERS,
     elections::SPLIT_VOTE,
     elections::LEADER_CRASH,
     logs::PARTITION,
@@ -39,10 +44,13 @@ pub(super) const ELECTION: &[ScenarioOf<Raft>] = &[
     elections::ONE_WAY,
     logs::FIGURE_8,
     restriction::OLD_LOG,
+    timers::HELLO,
 ];
 /// The scenarios for `raft-log`.
 pub(super) const LOG: &[ScenarioOf<Raft>] = &[
     logs::WRITE,
+    writes::COMMIT,
+    writes::TWO_CLIENTS,
     quorum::MAJORITY,
     logs::FIGURE_7,
     logs::FIGURE_8,
@@ -53,6 +61,12 @@ pub(super) const LOG: &[ScenarioOf<Raft>] = &[
 /// The scenarios for `raft-membership`.
 pub(super) const MEMBERSHIP: &[ScenarioOf<Raft>] =
     &[members::LEARNER, members::RIVALS, members::TWO_CHANGES, members::JOINT, members::SNAPSHOT];
+
+/// The scenarios whose subject is the logs, so that their pictures need terms and votes.
+pub(super) const LOG_LESSONS: &[&str] =
+    &[logs::PARTITION.id, logs::FIGURE_8.id, restriction::OLD_LOG.id, conflict::CONFLICT.id];
+/// The scenarios that follow each client's write.
+pub(super) const WRITE_LESSONS: &[&str] = &[writes::COMMIT.id, writes::TWO_CLIENTS.id];
 
 const S1: NodeId = NodeId(0);
 const S2: NodeId = NodeId(1);

@@ -100,7 +100,8 @@ pub(super) const OLD_LOG: ScenarioOf<Raft> = Scenario {
                 let new = leader_or_first(now);
                 if has_write(now, new) {
                     format!(
-                        "{new} times out and asks for votes. It has x=1, so no log is ahead of its own, and it wins."
+                        "{new} times out and asks for votes. It has x=1, so no log is ahead of its own, and it wins. Some row is \
+                         always in both outlines: a voter that stores x=1."
                     )
                 } else {
                     format!("{new} appends a new write at index 1, where S2 and S3 have x=1.")

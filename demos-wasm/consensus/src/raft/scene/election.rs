@@ -1,6 +1,7 @@
 //! The columns of the latest elections. Each cell names the candidate that a server voted for, or says why it refused.
 
 use super::events::Objection;
+use super::look::Look;
 use super::table::Poll;
 use super::tally::{Kind, Tally};
 use super::view::label;
@@ -9,7 +10,6 @@ use crate::raft::node::configuration::Servers;
 use crate::raft::node::log::{Entry, LogIndex, Payload, Term};
 use crate::raft::node::server::Role;
 use demos_engine::order::in_order;
-use demos_engine::scene::OutageKind;
 use demos_engine::scene::drawing::{Color, Drawing, Rect, Style, Token};
 use demos_engine::sim::NodeId;
 
@@ -23,7 +23,7 @@ struct Ballot {
 
 /// The votes of one term.
 pub(super) struct Election {
-    term: Term,
+    pub(super) term: Term,
     ballots: Vec<Ballot>,
     objections: Vec<(NodeId, Objection)>,
     /// There is at most one, unless a safety rule is off.
@@ -59,6 +59,7 @@ impl Election {
     /// keeps one after a write, unless that is the cluster's first.
     pub(super) fn recent(cluster: &Cluster<'_>) -> Vec<Self> {
         let limit = match cluster.focus {
+            _ if matches!(cluster.look, Look::Writes | Look::Service) => return Vec::new(),
             Focus::Elections => 2,
             Focus::Clients | Focus::Terms => 1,
             Focus::Membership => return Vec::new(),
@@ -142,37 +143,6 @@ impl Election {
         set(self.candidates().iter().filter(|id| Some(self.voters_of(*id).count()) == most))
     }
 
-    /// Why the election began, for the rows of its candidates and of the leader before it. Each has several lengths.
-    pub(super) fn causes(&self, cluster: &Cluster<'_>) -> Vec<(NodeId, [&'static str; 2])> {
-        let timeouts = || cluster.log.events::<Event>().filter(|it| *it.event == Event::TimedOut(self.term));
-        let Some(first) = timeouts().next() else { return Vec::new() };
-
-        let mut causes = Vec::new();
-        for id in self.candidates().iter() {
-            let Some(own) = timeouts().find(|timeout| timeout.node == id) else { continue };
-            let words = if timeouts().any(|other| other.node != id && other.at == own.at) {
-                ["timed out together", "same timeout"]
-            } else if own.step == first.step {
-                ["timed out first", "timed out"]
-            } else {
-                ["timed out later", "timed out"]
-            };
-            causes.push((id, words));
-        }
-
-        let was_down = |id| {
-            let mut crashes = cluster.log.outages(id).into_iter().filter(|it| it.kind == OutageKind::Crashed);
-            crashes.any(|it| it.from <= first.at && it.to.is_none_or(|to| to > first.at))
-        };
-        if let Some(predecessor) = cluster.ghost.leaders().iter().rfind(|elected| elected.term < self.term)
-            && !self.candidates().has(predecessor.id)
-            && was_down(predecessor.id)
-        {
-            causes.push((predecessor.id, ["led, then crashed", "had crashed"]));
-        }
-        causes
-    }
-
     /// Whether a vote was cast, but hasn't reached its candidate.
     pub(super) fn has_uncounted_vote(&self) -> bool {
         self.ballots.iter().any(|ballot| !ballot.is_counted)
@@ -184,7 +154,8 @@ impl Election {
         let is_harmless =
             self.winners.is_empty() && cluster.leader().is_some_and(|it| cluster.is_healthy_leader(it));
         let is_on_every_server = i64::from(holders.count()) == cluster.size();
-        if cluster.focus != Focus::Elections || !self.is_current || is_harmless || is_on_every_server {
+        let shows_stakes = cluster.focus == Focus::Elections && cluster.look == Look::Logs;
+        if !shows_stakes || !self.is_current || is_harmless || is_on_every_server {
             return None;
         }
 
@@ -219,6 +190,22 @@ impl Election {
             (0, false) => (format!("{id} lost"), "lost"),
         };
         (count, [long, short.to_owned()])
+    }
+
+    /// The number of the favorites' votes, and the words for it, such as `3 of 5: majority` or `1 each`.
+    pub(super) fn standing(&self, cluster: &Cluster<'_>) -> (u32, String) {
+        let favorites = self.favorites();
+        let votes = favorites.iter().next().map_or(0, |id| self.voters_of(id).count());
+        let words = if favorites.count() > 1 {
+            format!("{votes} each")
+        } else {
+            format!(
+                "{votes} of {}{}",
+                cluster.size(),
+                if self.winners.is_empty() { "" } else { ": majority" }
+            )
+        };
+        (votes, words)
     }
 
     /// The election in words, for screen readers.

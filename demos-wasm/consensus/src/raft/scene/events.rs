@@ -28,7 +28,9 @@ pub(in crate::raft) enum Event {
     },
     /// The server voted for this candidate.
     Voted(Term, NodeId),
-    /// The server refused a candidate of this term.
+    /// The server denied its vote in this term to this candidate, for any reason.
+    Denied(Term, NodeId),
+    /// The server had this objection to a candidate of this term.
     Refused(Term, Objection),
     /// The candidate, or the winner, received this server's vote.
     Counted(Term, NodeId),
@@ -146,8 +148,11 @@ fn record_vote(server: &Server, change: &Change<Member>, record: &mut dyn FnMut(
             let Some(response) = response else { return };
             let log = server.log();
             if response.message.grants() {
-                record(Event::Voted(term, received.from));
-            } else if term < server.term() {
+                return record(Event::Voted(term, received.from));
+            }
+
+            record(Event::Denied(term, received.from));
+            if term < server.term() {
                 record(Event::Refused(term, Objection::LaterTerm(server.term())));
             } else if !log.is_at_most_as_up_to_date_as(last_log_term, last_log_index) {
                 let last = log.get(log.last_index()).copied();

@@ -1,6 +1,7 @@
 //! The few words that summarize the current state.
 
 use super::election::Stake;
+use super::look::Look;
 use super::repair::{Probe, Verdict, Walk};
 use super::story::Story;
 use super::tally::{Kind, Tally};
@@ -24,8 +25,8 @@ impl Headline {
         Self { words: words.into(), unit: String::new(), detail: detail.into(), color }
     }
 
-    /// Describes a violation, what the table emphasizes, a membership change, the most relevant count, or the leader, in
-    /// that order of priority.
+    /// Describes a violation, what the table emphasizes, a membership change, the most relevant count, or the lack of a
+    /// working leader, in that order of priority.
     pub(super) fn of(cluster: &Cluster<'_>, story: &Story) -> Option<Self> {
         // In a contest, the columns count each candidate's votes.
         if members::is_contest(cluster) {
@@ -37,10 +38,18 @@ impl Headline {
             .or_else(|| Self::repair(cluster, story))
             .or_else(|| Self::membership_change(cluster))
             .or_else(|| Self::count(cluster, &Tally::headline(cluster)?))
-            .or_else(|| Self::leadership(cluster))
+            .or_else(|| Self::election(cluster))
+            .or_else(|| Self::no_leader(cluster))
+            .or_else(|| Self::stalled_leader(cluster))
     }
 
-    fn violation(cluster: &Cluster<'_>) -> Option<Self> {
+    /// Describes what is wrong, for a table whose own marks say everything else.
+    pub(super) fn warning(cluster: &Cluster<'_>) -> Option<Self> {
+        let has_count = Tally::focal(cluster).is_some_and(|tally| !tally.has_succeeded);
+        Self::violation(cluster).or_else(|| Self::stalled_leader(cluster).filter(|_| !has_count))
+    }
+
+    pub(super) fn violation(cluster: &Cluster<'_>) -> Option<Self> {
         let (words, detail) = match cluster.ghost.violations().first()? {
             Violation::TwoLeaders { term, .. } => ("two leaders", format!("in term {term}")),
             Violation::Overwritten { .. } => ("logs conflict", String::new()),
@@ -182,30 +191,40 @@ impl Headline {
         }
     }
 
-    /// Says that there is no leader, or that it can't commit. Only a scene about elections names a healthy leader.
-    fn leadership(cluster: &Cluster<'_>) -> Option<Self> {
-        let Some(leader) = cluster.leader() else {
-            let is_manual = cluster.has_manual_elections();
-            if cluster.focus == Focus::Terms && !is_manual {
-                return None;
-            }
-            // The advice is for a reader who is in control, not for one who watches an author's example.
-            let detail = if is_manual && !cluster.log.shows_example() { "use Force timeout" } else { "" };
-            return Some(Self::new("no leader", detail, Color::Ink));
-        };
+    /// Counts the votes of an open election, if they have no column.
+    fn election(cluster: &Cluster<'_>) -> Option<Self> {
+        let tally = Tally::focal(cluster).filter(|it| cluster.look == Look::Service && !it.has_succeeded)?;
+        let unit = format!("{} for {}", tally.unit(), tally.server.id);
+        Some(Self { unit, ..Self::new(tally.count(), "", Color::Ink) })
+    }
 
-        let words = format!("{} leads", leader.id);
-        if cluster.is_healthy_leader(leader) {
-            return if cluster.focus == Focus::Elections {
-                Some(Self::new(words, "", Color::Teal))
-            } else {
-                None
-            };
+    fn no_leader(cluster: &Cluster<'_>) -> Option<Self> {
+        let is_manual = cluster.has_manual_elections();
+        if cluster.leader().is_some() || cluster.focus == Focus::Terms && !is_manual {
+            return None;
         }
+        // The advice is for a reader who is in control, not for one who watches an author's example.
+        let detail = if is_manual && !cluster.log.shows_example() { "use Force timeout" } else { "" };
+        Some(Self::new("no leader", detail, Color::Ink))
+    }
 
+    /// Says why the leader can't commit.
+    fn stalled_leader(cluster: &Cluster<'_>) -> Option<Self> {
+        let leader = cluster.leader().filter(|leader| !cluster.is_healthy_leader(leader))?;
         let detail =
             if cluster.silent_since(leader.id).is_some() { "but is paused" } else { "without a majority" };
-        Some(Self::new(words, detail, Color::Ink))
+        Some(Self::new(format!("{} leads", leader.id), detail, Color::Ink))
+    }
+
+    /// The words and the detail in one line.
+    pub(super) fn line(&self) -> Token {
+        let separator = if self.color == Color::Red && !self.detail.is_empty() { "," } else { "" };
+        Token::text(format!("{}{separator} {}", self.words, self.detail).trim_end()).bold().color(self.color)
+    }
+
+    /// The words without the detail.
+    pub(super) fn title(&self) -> Token {
+        Token::text(&self.words).bold().color(self.color)
     }
 
     /// The words and their unit, above the detail.

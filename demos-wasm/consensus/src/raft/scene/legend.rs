@@ -4,10 +4,10 @@ use super::election::Election;
 use super::repair::{Verdict, Walk};
 use super::slots::{self, Slots};
 use super::story::Story;
-use super::{Cluster, Focus, logs, ring, tokens};
+use super::{Cluster, Focus, logs, tokens};
 use crate::raft::node::log::{LogIndex, Term};
 use demos_engine::order::in_order;
-use demos_engine::scene::drawing::{Align, Color, Drawing, Icon, Rect, Style, Token};
+use demos_engine::scene::drawing::{Align, Color, Drawing, Rect, Style, Token};
 
 /// The number of terms whose colors are explained.
 const TERMS_MAX: usize = 3;
@@ -26,16 +26,8 @@ pub(super) fn draw(
     if slots.needs_term_colors() {
         items.extend(term_colors(drawing, cluster));
     }
-    // The sides of a partition already show where the logs conflict. On a phone, they also outrank the ring's marks.
-    let has_minority = story.minority.is_some();
-    if cluster.focus != Focus::Terms && !has_minority && slots::first_conflict(cluster).is_some() {
+    if cluster.focus != Focus::Terms && slots::first_conflict(cluster).is_some() {
         items.push(Token::note("red index: logs conflict"));
-    }
-    let ring_marks = ring_marks(cluster);
-    if drawing.is_wide() {
-        drawing.put(Token::row(ring_marks).gap(16), (area.x / 2 - 10, drawing.bounds().height - 10));
-    } else if !has_minority {
-        items.extend(ring_marks);
     }
 
     let mut line_ends = [area.x; 2];
@@ -51,24 +43,6 @@ pub(super) fn draw(
 
 fn explained(mark: Token, words: impl Into<String>) -> Token {
     Token::row([mark, Token::note(words)])
-}
-
-/// The arcs and dots of the ring, where elections are the subject. A wide drawing explains them below the ring.
-fn ring_marks(cluster: &Cluster<'_>) -> Vec<Token> {
-    let mut items = Vec::new();
-    if cluster.focus != Focus::Elections {
-        return items;
-    }
-
-    if cluster.running().any(|server| ring::timer(cluster, server).is_some()) {
-        items.push(explained(Token::gauge(2, 3, "").color(Color::Gray).scaled(80), "election timer"));
-    }
-    if let Some(leader) = cluster.ghost.leaders().last() {
-        let dot = Token::icon(Icon::DOT).color(tokens::term_color(cluster, leader.term)).scaled(50);
-        items.push(explained(dot.clone(), "heartbeat"));
-        items.push(explained(dot.style(Style::Outline), "reply"));
-    }
-    items
 }
 
 /// The verdicts of the probes, and the deletions.

@@ -1,10 +1,12 @@
 //! The smaller side of a partition, while it explains why an entry didn't commit.
 
+use super::look::Look;
 use super::repair::Repair;
+use super::rows::Rows;
 use super::{Cluster, Event, Focus, set};
 use crate::raft::node::configuration::Servers;
 use crate::raft::node::server::Server;
-use demos_engine::scene::drawing::{Drawing, Line, Point, Rect, Side, Token};
+use demos_engine::scene::drawing::{Align, Drawing, Line, Point, Rect, Token};
 use demos_engine::sim::{Groups, Intervention, NodeId};
 
 /// How far the wall of a partition extends beyond the ring.
@@ -12,8 +14,6 @@ const OVERHANG: i64 = 26;
 
 pub(super) struct Minority {
     pub(super) servers: Servers,
-    /// The running servers of the side that has a majority of them, if one does.
-    pub(super) majority: Servers,
     pub(super) is_healed: bool,
 }
 
@@ -56,12 +56,7 @@ impl Minority {
             |server: &&Server| cluster.ghost.leaders().iter().any(|elected| elected.id == server.id);
         let stranded = cluster.servers().filter(has_led).find(is_stranded)?;
 
-        // Only the running servers of a side help it commit.
-        let running = set(cluster.running().map(|server| server.id));
-        let mut sides = cluster.servers().map(|server| side_of(server).and(running));
-        let majority = sides.find(|side| stranded.configuration.is_quorum(*side));
-        let majority = majority.unwrap_or(Servers::NONE);
-        Some(Self { servers: side_of(stranded), majority, is_healed: healing.is_some() })
+        Some(Self { servers: side_of(stranded), is_healed: healing.is_some() })
     }
 
     pub(super) fn description(&self) -> String {
@@ -70,20 +65,49 @@ impl Minority {
     }
 }
 
-/// Suggests a straight wall for the latest partition, and marks where it was while its `minority` is shown.
-pub(super) fn draw_wall(drawing: &mut Drawing, cluster: &Cluster<'_>, minority: Option<&Minority>) {
-    let Some([from, to]) = dividing_line(drawing, cluster) else { return };
-    if minority.is_some_and(|minority| minority.is_healed) {
-        // Only the wall's ends remain, which cross no wire.
-        for (end, other) in [(from, to), (to, from)] {
-            drawing.line(Line::new(end, end.step(other, OVERHANG - 10)).thick());
+/// Suggests a straight wall for the latest partition. A lesson about writes marks where it was while its `minority` is shown.
+pub(super) fn draw_wall(
+    drawing: &mut Drawing,
+    cluster: &Cluster<'_>,
+    minority: Option<&Minority>,
+    table: Rect,
+) {
+    if let Some([from, to]) = level_line(drawing, cluster, table) {
+        drawing.suggest_wall(from, to);
+        if minority.is_some_and(|minority| minority.is_healed) {
+            drawing.line(Line::new(from, to).faint().dashed());
+            drawing.put(Token::note("healed").align(Align::End), to.offset(0, -drawing.pick(11, 9)));
         }
-        let upper_end = if from.y < to.y { from } else { to };
-        drawing.label(Token::note("healed\npartition").bold(), Rect::around(upper_end, 4, 4), Side::Above);
-    } else if is_two_against_three(cluster) {
+    } else if is_two_against_three(cluster)
+        && let Some([from, to]) = dividing_line(drawing, cluster)
+    {
         // On a phone, the engine would enclose the two, and cross their captions.
         drawing.suggest_wall(from, to);
     }
+}
+
+/// The level line that divides the nodes as the latest partition does, in a lesson about writes. In a wide drawing, it
+/// divides the rows too.
+fn level_line(drawing: &Drawing, cluster: &Cluster<'_>, table: Rect) -> Option<[Point; 2]> {
+    let groups = latest_partition(cluster).filter(|_| cluster.look == Look::Writes)?;
+    let (mut upper, mut lower) = (0, i64::MAX);
+    for (position, id) in cluster.world.ids().enumerate() {
+        let body = drawing.area(id)?;
+        if groups.of(position) == groups.of(0) {
+            upper = body.bottom().max(upper);
+        } else {
+            lower = body.y.min(lower);
+        }
+    }
+
+    let first_below = cluster.world.servers().find(|id| groups.of(id.index()) != groups.of(0))?;
+    let rows = Rows::new(drawing, cluster, table.y);
+    let between_rows = rows.cell(first_below, 0, 0).y - (rows.height - rows.cell_height) / 2;
+    let y = drawing.pick(between_rows, upper.midpoint(lower));
+    if y < upper + 6 || y > lower - 6 {
+        return None;
+    }
+    Some([Point { x: 8, y }, Point { x: drawing.bounds().width - 8, y }])
 }
 
 fn latest_partition(cluster: &Cluster<'_>) -> Option<Groups> {

@@ -1,9 +1,13 @@
 //! The drawing that the three Raft demos share: a ring of servers, and a table with a row for each of them. Lessons, free
-//! play, and examples all use it.
+//! play, and examples all use it. [`Look`] says what the rows show.
 //!
 //! | Mark | Meaning |
 //! |---|---|
-//! | Blue, gold, purple, pink | The term of a vote, an entry, a heartbeat, or a server. Beside configurations, terms are blue, pink, or teal. Figure 7 needs every color but red |
+//! | Teal | A leader, and its heartbeats |
+//! | Blue, gold, purple, pink | The term of a vote or an entry, or in a lesson about writes, an entry's client. Beside configurations, terms are blue, pink, or teal. Figure 7 needs every color but red |
+//! | Bar on a lane | An election timer: filled for the time left, and empty for the time that has passed. It has a dark outline if it ran out |
+//! | Heart, square, ballot, red sign on a lane | The arrival of a heartbeat or of entries, a vote for the named candidate, and a refusal |
+//! | Row of boxes | The votes or the copies of an entry, with a line after the majority |
 //! | `term 2` or `t2` in a server | Its current term |
 //! | Line in a log, `t2` after it | A change of term, and the term of the last entry |
 //! | Number in a box, `x=1` next to it | With manual elections, an entry's term and its command |
@@ -12,10 +16,10 @@
 //! | Dashed entry, dashed vote | Not committed, or not received by the candidate |
 //! | Hollow entry | Committed, but this server doesn't know that yet. Only the demo with clients draws this distinction |
 //! | Solid entry | Committed |
-//! | Entry after a log, or below a cell | An entry that the server deleted. It is red if it was committed |
+//! | Entry below a cell | An entry that the server deleted. It is red if it was committed |
 //! | Frame around a cell, `?`, `≠`, `=` | The entry that the leader probes, and the results of its probes. After a match, the frame has all shared entries |
 //! | Outline around cells | The copies or the votes that are counted below them |
-//! | Band across rows | The servers in both majorities, or one side of a partition |
+//! | Band across rows | The servers in both majorities |
 //! | Gold and purple columns | The voters of the old and the new configuration. A server has the color of the one that it uses |
 
 mod controls;
@@ -23,8 +27,10 @@ mod description;
 mod election;
 pub(super) mod events;
 mod headline;
+mod lanes;
 mod legend;
 pub(super) mod logs;
+mod look;
 mod majorities;
 pub(super) mod members;
 mod minority;
@@ -40,18 +46,21 @@ mod terms;
 pub(super) mod tokens;
 mod traffic;
 pub(super) mod view;
+mod writes;
 
 use super::demo::ELECTION;
 use super::ghost::{GhostState, Violation, acting_leader};
 use super::node::Member;
+use super::node::config::Rules;
 use super::node::configuration::Servers;
-use super::node::log::{Entry, LogIndex};
+use super::node::log::{Entry, LogIndex, Term};
 use super::node::message::Message;
 use super::node::server::Server;
 use demos_engine::scene::drawing::{Color, Drawing, Rect, Transit};
 use demos_engine::scene::{EventLog, Logged, Scene};
-use demos_engine::sim::{EventKind, MessageId, NodeId, Tick, World};
+use demos_engine::sim::{EventKind, MessageId, NodeId, Record, Tick, World};
 use events::Event;
+use look::Look;
 use members::Group;
 use rows::Rows;
 use story::Story;
@@ -76,9 +85,11 @@ pub(super) enum Focus {
     Membership,
 }
 
-/// The details of a request that determine the appearance of its reply.
+/// The details of a delivered request that determine the appearance of its reply, and its mark on a lane.
 pub(super) struct Origin {
     pub(super) is_heartbeat: bool,
+    /// The sender's term, if the request is an `AppendEntries`.
+    pub(super) leader_term: Option<Term>,
     pub(super) sent_step: usize,
 }
 
@@ -90,6 +101,7 @@ pub(super) struct Cluster<'a> {
     /// Looks up a message, even after its delivery.
     origin: &'a dyn Fn(MessageId) -> Option<Origin>,
     focus: Focus,
+    look: Look,
     /// Whether a lesson is playing, so that the reader has no buttons.
     is_guided: bool,
     /// Whether the table's rows are [tall](Rows::are_tall).
@@ -108,6 +120,7 @@ impl<'a> Cluster<'a> {
             log,
             origin: &|_| None,
             focus: Focus::Clients,
+            look: Look::Logs,
             is_guided: false,
             has_tall_rows: false,
             term_colors: Vec::new(),
@@ -125,7 +138,9 @@ impl<'a> Cluster<'a> {
         // `quiet` returns `None` only in a guided run.
         let is_guided = drawing.quiet(()).is_none();
         let term_colors = tokens::term_colors(self.world, self.log, focus);
-        let mut cluster = Self { origin, focus, is_guided, term_colors, ..self };
+        let rules = self.servers().next().map_or(Rules::ALL, |server| server.config.rules);
+        let look = Look::of(focus, self.log, rules);
+        let mut cluster = Self { origin, focus, look, is_guided, term_colors, ..self };
         cluster.has_tall_rows = Rows::are_tall(drawing, &cluster);
 
         if focus == Focus::Membership {
@@ -229,6 +244,25 @@ impl<'a> Cluster<'a> {
         (self.origin)(id)
     }
 
+    /// Whether a timer caused this step, rather than a request or a reply. Every heartbeat repeats the unacknowledged entries.
+    fn is_periodic(&self, step: usize) -> bool {
+        self.log.records().get(step).is_some_and(|record| record.happening == EventKind::Timeout)
+    }
+
+    /// The latest step, if a lesson pauses after it for its question or a note.
+    fn pause(&self) -> Option<&'a Record> {
+        self.log.lesson_step()?;
+        let records = self.log.records();
+        records.last().filter(|record| record.note.is_some() || records.len() == self.log.opening())
+    }
+
+    /// The last event of the step at which a lesson pauses.
+    fn paused_event(&self) -> Option<&'a Event> {
+        self.pause()?;
+        let latest = self.events().next()?;
+        if latest.step + 1 == self.log.records().len() { Some(latest.event) } else { None }
+    }
+
     /// Whether something that happened at this time is still worth showing, which it is for one election timeout.
     fn is_recent(&self, at: Tick) -> bool {
         self.servers()
@@ -278,7 +312,7 @@ pub(super) fn draw<'a>(
     ring::draw(&mut drawing, cluster, &story, ring);
     controls::draw_changes(&mut drawing, cluster, button);
     table::draw(&mut drawing, cluster, &story, table);
-    minority::draw_wall(&mut drawing, cluster, story.minority.as_ref());
+    minority::draw_wall(&mut drawing, cluster, story.minority.as_ref(), table);
 
     ring::connect(&mut drawing, cluster);
     traffic::draw(&mut drawing, cluster, messages);

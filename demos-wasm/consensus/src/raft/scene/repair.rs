@@ -1,22 +1,19 @@
 //! The consistency check (§5.3): the entries that a leader has probed in each follower's log, and those that the followers
 //! have deleted. Both remain until the next write.
 
+use super::look::Look;
 use super::rows::Rows;
 use super::slots::{Content, Slots};
 use super::view::label;
-use super::{Cluster, Event, Focus, set, tokens};
+use super::{Cluster, Event, set, tokens};
 use crate::raft::node::configuration::Servers;
 use crate::raft::node::log::{Entry, LogIndex, count};
 use crate::raft::node::server::Server;
-use demos_engine::order::in_order;
 use demos_engine::scene::drawing::{Align, Color, Drawing, Icon, Line, Point, Rect, Style, Token};
 use demos_engine::sim::NodeId;
 
 const EQUAL: Icon = Icon::stroked("equal", "M4 8h16M4 16h16");
 const NOT_EQUAL: Icon = Icon::stroked("not equal", "M3 8h18M3 16h18M16 2L8 22");
-
-/// The height of a lane from which a deleted entry has a box.
-const BOX_LANE_MIN: i64 = 26;
 
 /// The result of comparing one entry of a follower's log with the leader's.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -42,7 +39,7 @@ pub(super) struct Walk {
 pub(super) struct Deletion {
     pub(super) server: NodeId,
     pub(super) index: LogIndex,
-    entry: Entry,
+    pub(super) entry: Entry,
 }
 
 pub(super) struct Repair {
@@ -278,84 +275,21 @@ impl Repair {
                 walk.draw_trail(drawing, cluster, table, self.deleters().has(walk.follower));
             }
         }
-        let mut has_chips = false;
-        for server in self.deleters().iter() {
-            let own: Vec<&Deletion> = self.deletions.iter().filter(|it| it.server == server).collect();
-            if draw_after_log(drawing, cluster, &own, rows, slots) {
-                has_chips = true;
-                continue;
-            }
+        for deletion in &self.deletions {
+            deletion.draw(drawing, cluster, rows, slots);
+        }
 
-            for deletion in &own {
-                deletion.draw_below_cell(drawing, cluster, rows, slots);
-            }
+        // A lesson about writes has its own words beside the logs.
+        for server in self.deleters().iter().filter(|_| !cluster.look.is_plain()) {
+            let last = self.deletions.iter().filter(|it| it.server == server).map(|it| it.index).max();
             let label = Token::note("← deleted").bold().color(Color::Red).align(Align::Start);
-            if let Some(cell) =
-                own.iter().map(|it| it.index).max().and_then(|it| slots.cell(rows, server, it))
+            if let Some(cell) = last.and_then(|index| slots.cell(rows, server, index))
                 && cell.right() + drawing.size_of(&label).0 + 6 <= slots.right()
             {
                 drawing.put(label, (cell.right() + 6, rows.lane_y(server)));
             }
         }
-        if has_chips && cluster.focus == Focus::Terms {
-            let heading = Token::note("deleted").bold().color(Color::Red).align(Align::End);
-            let x = slots.right().min(slots.unused().0 + drawing.pick(68, 48));
-            drawing.put(heading, (x, rows.heading_y()));
-        }
     }
-}
-
-/// Draws a server's deleted entries as one chip, as if the new entries had pushed them out of the log. Returns
-/// `false` if the row has no room, or if the chip would need several commands.
-fn draw_after_log(
-    drawing: &mut Drawing,
-    cluster: &Cluster<'_>,
-    deletions: &[&Deletion],
-    rows: Rows,
-    slots: &Slots<'_>,
-) -> bool {
-    let deletions = in_order(deletions, |deletion| u64::from(deletion.index.0));
-    let first = deletions[0];
-    let texts = match slots.content {
-        Content::Command if deletions.len() == 1 => [label(&first.entry), "…".to_owned()],
-        Content::Term => {
-            let terms = Vec::from_iter(deletions.iter().map(|deletion| deletion.entry.term.to_string()));
-            [terms.join(" "), count(terms.len())]
-        }
-        _ => return false,
-    };
-
-    let Some(cell) = slots.cell(rows, first.server, first.index) else { return false };
-    let (left, right) = slots.unused();
-    let left = left + drawing.pick(14, 4);
-    // A row of Figure 7 is too low for a badge, so its chips share one heading.
-    let has_heading = cluster.focus == Focus::Terms;
-    let room = right - left - if has_heading { 0 } else { drawing.pick(12, 9) };
-    let text = tokens::fitting(drawing, &[&texts[0], &texts[1]], room - 10);
-    let width = cell.width.max(drawing.size_of(&Token::note(&text).bold()).0 + 10);
-    if width > room {
-        return false;
-    }
-
-    let area = rows.cell(first.server, left, width);
-    let (color, style) = first.look(cluster);
-    let chip = tokens::cell(drawing, &[&text], area).color(color).style(style);
-    let chip = if has_heading { chip } else { chip.with_badge(Icon::CROSS, Color::Red) };
-    drawing.hold(first.server, chip.durable().key(format!("deleted {}", first.index)), area.center());
-
-    if has_heading {
-        return true;
-    }
-
-    // The word must not look like the label of the state after the log.
-    let label = Token::note("deleted").bold().color(Color::Red);
-    let x = area.right() + drawing.pick(16, 12);
-    if cluster.has_tall_rows {
-        drawing.put(label, (area.center().x, rows.lane_y(first.server)));
-    } else if x + drawing.size_of(&label).0 + if cluster.focus == Focus::Clients { 30 } else { 0 } <= right {
-        drawing.put(label.align(Align::Start), (x, area.center().y));
-    }
-    true
 }
 
 impl Deletion {
@@ -364,12 +298,12 @@ impl Deletion {
         if cluster.is_committed(self.index, &self.entry) {
             (Color::Red, Style::Solid)
         } else {
-            (tokens::term_color(cluster, self.entry.term), Style::Dashed)
+            (tokens::entry_color(cluster, &self.entry), Style::Dashed)
         }
     }
 
-    /// Draws the entry below the cell that it had: in a box if the lane has room, and otherwise crossed out.
-    fn draw_below_cell(&self, drawing: &mut Drawing, cluster: &Cluster<'_>, rows: Rows, slots: &Slots<'_>) {
+    /// Draws the entry below the cell that it has dropped out of, crossed out. It has a box if the lane has room.
+    fn draw(&self, drawing: &mut Drawing, cluster: &Cluster<'_>, rows: Rows, slots: &Slots<'_>) {
         let Self { server, index, ref entry } = *self;
         let Some(cell) = slots.cell(rows, server, index) else { return };
         let (command, term) = (label(entry), entry.term.to_string());
@@ -381,16 +315,27 @@ impl Deletion {
         let at = Point { x: cell.center().x, y: rows.lane_y(server) };
         let key = format!("deleted {index}");
 
-        if rows.lane_height() >= BOX_LANE_MIN {
-            let chip = tokens::cell(drawing, &texts, Rect::around(at, cell.width - 6, BOX_LANE_MIN - 6));
-            drawing.hold(server, chip.color(color).style(style).durable().key(key), at.offset(0, 1));
-            return;
-        }
+        let box_height = drawing.pick(22, 16);
+        let token = if rows.lane_height() > box_height {
+            tokens::cell(drawing, &texts, Rect::around(at, cell.width, box_height)).style(style)
+        } else {
+            Token::note(tokens::fitting(drawing, &texts, cell.width)).bold()
+        };
+        let (width, _) = drawing.size_of(&token);
+        drawing.hold_displaced(server, token.color(color).durable().key(key), cell.center(), at);
 
-        let text = Token::note(tokens::fitting(drawing, &texts, cell.width)).bold().color(color);
-        let area = drawing.hold(server, text.durable().key(key), at);
-        let slash = Line::new((area.x - 2, at.y + 5), (area.right() + 2, at.y - 5)).color(Color::Red);
-        // A full stroke would hide so small a text.
-        drawing.line(slash.faint());
+        if cluster.look == Look::Writes {
+            let x = cell.right() + 3;
+            let fall = Line::new((x, cell.center().y), (x, at.y + 1)).bend(-drawing.pick(11, 8));
+            drawing.line(fall.color(Color::Red).arrow());
+        }
+        if rows.lane_height() > box_height && width > box_height * 3 / 2 {
+            let cross = Token::badge(Icon::CROSS).color(Color::Red).scaled(drawing.pick(66, 64));
+            drawing.strip(0, vec![(cross, at.offset(-width / 2 - drawing.pick(10, 8), 0))]);
+        } else {
+            // A full stroke would hide so small a text.
+            let slash = Line::new(at.offset(-width / 2 - 2, 5), at.offset(width / 2 + 2, -5));
+            drawing.line(slash.color(Color::Red).faint());
+        }
     }
 }

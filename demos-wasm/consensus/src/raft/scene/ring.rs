@@ -1,9 +1,10 @@
 //! The servers, the clients, and the wires between them.
 
+use super::look::Look;
 use super::story::Story;
 use super::tally::Tally;
 use super::view::{operation_label, outcome_label, role};
-use super::{Cluster, Event, Focus, members, tokens, units};
+use super::{Cluster, Event, Focus, members, tokens, units, writes};
 use crate::raft::demo::ELECTION;
 use crate::raft::ghost::{Property, Violation};
 use crate::raft::node::config::Reads;
@@ -13,12 +14,11 @@ use crate::raft::node::store::Operation;
 use crate::raft::node::store::{key_name, value_name};
 use crate::raft::node::{Member, Timer};
 use demos_engine::check::linearizability::{Kind, Outcome};
-use demos_engine::scene::drawing::{Actor, Color, Drawing, Icon, Part, Rect, Side, Silhouette, Token, Wire};
+use demos_engine::scene::drawing::{
+    Actor, Align, Color, Drawing, Icon, Part, Rect, Side, Silhouette, Style, Token, Wire,
+};
 use demos_engine::sim::NodeId;
 use demos_engine::sim::world::place_of;
-
-/// The number of wires up to which all are drawn, and not only those in use.
-const WIRES_MAX: usize = 15;
 
 /// Places all nodes on a ring, so that no link passes through a third node.
 pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>, story: &Story, area: Rect) {
@@ -30,11 +30,17 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>, story: &Story, 
     };
 
     let actor = |id| match cluster.server(id) {
-        Some(server) => server_actor(drawing, cluster, server, diameter).into(),
+        Some(server) if cluster.look == Look::Logs => Some(server_actor(drawing, cluster, server, diameter)),
+        Some(server) => Some(plain_actor(drawing, cluster, server, diameter)),
         // A lesson about conflicting logs has clients only for the reader's requests, and leaves their places empty.
-        None if story.is_about_logs && cluster.is_guided && !cluster.log.is_involved(id) => Part::space(),
-        None => client_actor(drawing, cluster, id, diameter * 4 / 5).into(),
+        None if story.is_about_logs && cluster.is_guided && !cluster.log.is_involved(id) => None,
+        None => Some(client_actor(drawing, cluster, id, diameter * 4 / 5)),
     };
+
+    let actors: Vec<Option<Actor>> = cluster.world.ids().map(actor).collect();
+    if has_two_sides(cluster) {
+        return draw_two_sides(drawing, actors);
+    }
 
     // The margin is for the captions, and keeps a wide drawing's ring round.
     // On a phone, spare height goes to the wall around an isolated server first.
@@ -42,8 +48,64 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>, story: &Story, 
     let margin = drawing.pick(((area.height - area.width) / 2).clamp(28, 48), narrow_margin);
     let has_room_at_sides = cluster.world.nodes().len() <= 5 && cluster.focus != Focus::Membership;
     let padding = drawing.pick(4, if has_room_at_sides { 42 } else { 22 });
-    let ring = Part::ring(cluster.world.ids().map(actor), 0).padding(padding, 0).fill();
+    let parts = actors.into_iter().map(|actor| actor.map_or_else(Part::space, Part::from));
+    let ring = Part::ring(parts, 0).padding(padding, 0).fill();
     drawing.arrange_in(Rect::new(area.x, area.y + margin, area.width, area.height - 2 * margin), ring);
+
+    if has_many_candidates(cluster) {
+        let count = candidates(cluster).count();
+        let label = Token::text(format!("{count} candidates{}no leader", drawing.pick(", ", ",\n"))).bold();
+        drawing.put(
+            label.align(drawing.pick(Align::Center, Align::Start)),
+            drawing.pick((area.center().x, 32), (4, 20)),
+        );
+    }
+}
+
+/// Whether the lesson is about a partition between two clients.
+fn has_two_sides(cluster: &Cluster<'_>) -> bool {
+    cluster.look == Look::Writes && cluster.world.roster().clients == 2
+}
+
+/// Turns a ring of five servers and two clients, so that a level wall can separate S4, S5, and Ann from the others. No
+/// caption is in that wall's way.
+fn draw_two_sides(drawing: &mut Drawing, actors: Vec<Option<Actor>>) {
+    use Side::{Above, Below, Left, Right};
+    let places = drawing.pick(
+        [
+            (168, 108, Above),
+            (304, 88, Above),
+            (374, 194, Left),
+            (362, 304, Below),
+            (236, 346, Below),
+            (64, 294, Below),
+            (56, 150, Below),
+        ],
+        [
+            (160, 66, Left),
+            (240, 68, Right),
+            (314, 110, Left),
+            (300, 176, Below),
+            (196, 196, Below),
+            (104, 178, Left),
+            (98, 108, Left),
+        ],
+    );
+    for (actor, (x, y, side)) in actors.into_iter().flatten().zip(places) {
+        drawing.actor(actor.at((x, y)).caption(side));
+    }
+}
+
+fn candidates<'a>(cluster: &Cluster<'a>) -> impl Iterator<Item = &'a Server> {
+    cluster.running().filter(|server| matches!(server.role, Role::Candidate { .. }))
+}
+
+/// Whether a lesson's lanes show a split vote, whose candidates share one label.
+fn has_many_candidates(cluster: &Cluster<'_>) -> bool {
+    cluster.is_guided
+        && cluster.look == Look::Lanes
+        && cluster.leader().is_none()
+        && candidates(cluster).count() > 2
 }
 
 /// The least height of the ring in a narrow drawing. A crowded ring needs more, also for the buttons above and below it.
@@ -55,9 +117,11 @@ pub(super) fn narrow_height_min(cluster: &Cluster<'_>) -> i64 {
         Focus::Membership => 200,
         _ if clients > 2 && node_count > 6 || node_count > 8 => 302,
         _ if clients > 2 => 290,
+        _ if has_two_sides(cluster) => 240,
         _ if clients > 1 => 224,
         // Figure 7 needs this room for its seven rows.
         _ if node_count > 5 && cluster.focus != Focus::Terms => 197,
+        _ if cluster.look == Look::Lanes => 184,
         _ => 170,
     }
 }
@@ -93,7 +157,9 @@ pub(super) fn role_color(cluster: &Cluster<'_>, server: &Server) -> Color {
         _ if !cluster.world.is_up(server.id) => Color::Gray,
         Role::Leader(_) if has_rival(cluster, server) => Color::Red,
         // An old leader is as active as ever, in its own term.
-        Role::Leader(_) if cluster.is_deposed(server) => tokens::term_color(cluster, server.term()),
+        Role::Leader(_) if cluster.is_deposed(server) && cluster.look == Look::Logs => {
+            tokens::term_color(cluster, server.term())
+        }
         Role::Leader(_) => Color::Teal,
         Role::Candidate { .. } => tokens::candidate_color(cluster, server),
         Role::Follower { .. } | Role::PreCandidate { .. } => Color::Ink,
@@ -109,7 +175,7 @@ pub(super) fn timer(cluster: &Cluster<'_>, server: &Server) -> Option<(u64, u64)
 
 /// The color of a server and its timer. Leaders, candidates, crashed servers, and a contest's deciding voter have the
 /// color of their role. Any other server has that of its configuration in a membership scene, and otherwise that of its
-/// term.
+/// term, if it shows one.
 fn color(cluster: &Cluster<'_>, server: &Server) -> Color {
     let color = role_color(cluster, server);
     let has_distinct_role = color != Color::Ink;
@@ -124,12 +190,45 @@ fn color(cluster: &Cluster<'_>, server: &Server) -> Color {
         return members::color(cluster, server.configuration).unwrap_or(Color::Gray);
     }
 
-    tokens::term_color(cluster, server.term())
+    if cluster.look == Look::Logs { tokens::term_color(cluster, server.term()) } else { Color::Gray }
 }
 
 /// Whether a server is a follower without a vote.
 fn is_outsider(cluster: &Cluster<'_>, server: &Server) -> bool {
     matches!(role_name(cluster, server), "removed" | "joining" | "standby" | "learner")
+}
+
+/// A server as a disc with only its role. Without a lane, it shows its election timer once a heartbeat is long overdue.
+fn plain_actor(drawing: &Drawing, cluster: &Cluster<'_>, server: &Server, diameter: i64) -> Actor {
+    let countdown = cluster.log.countdown(server.id, ELECTION);
+    let is_overdue =
+        countdown.is_some_and(|(left, total)| 2 * (total - left) > server.config.shortest_timeout());
+    let actor = Actor::of(server.id, Silhouette::Disc)
+        .size((diameter, diameter))
+        .color(color(cluster, server))
+        .filled(server.is_leader() || matches!(server.role, Role::Candidate { .. }))
+        .timer(timer(cluster, server).filter(|_| is_overdue && cluster.look != Look::Lanes));
+    let actor = if server.is_leader() { actor.icon(Icon::CROWN) } else { actor };
+
+    // A leader's term matters only beside a later term or another leader.
+    let is_rival =
+        |other: &Server| other.term() > server.term() || other.is_leader() && other.id != server.id;
+    let has_room = drawing.is_wide() || cluster.world.nodes().len() <= 5;
+    let is_pausing = cluster.pause().is_some_and(|record| record.node == Some(server.id));
+    let words = |text| Token::text(text).bold();
+    match status(drawing, cluster, server) {
+        _ if server.is_leader() && has_two_sides(cluster) => {
+            actor.status(words(format!("leader, term {}", server.term())))
+        }
+        _ if is_pausing && cluster.paused_event() == Some(&Event::SteppedDown) => {
+            actor.status(words(format!("sees term {}, steps down", server.term())).color(Color::Teal))
+        }
+        Some(status) if server.is_leader() && has_room && cluster.running().any(is_rival) => {
+            actor.status(status).status(words(format!("term {}", server.term())))
+        }
+        Some(status) if !has_many_candidates(cluster) => actor.status(status),
+        _ => actor,
+    }
 }
 
 /// A server as a disc, with its term inside, and its election timer as an arc.
@@ -159,21 +258,7 @@ fn server_actor(drawing: &Drawing, cluster: &Cluster<'_>, server: &Server, diame
 /// A server's caption. An ordinary follower needs nothing.
 fn status(drawing: &Drawing, cluster: &Cluster<'_>, server: &Server) -> Option<Token> {
     let word = |text: &str| Token::text(text).bold();
-    // An election or a search through a log takes the reader's attention from a step down.
-    let mut latest = cluster.recent().take_while(|logged| {
-        !matches!(logged.event, Event::Elected(..) | Event::Checked { matches: false, .. })
-    });
-    let mut has_stepped_down =
-        || latest.any(|logged| *logged.event == Event::SteppedDown && logged.node == server.id);
-
     match role_name(cluster, server) {
-        "follower" if has_stepped_down() => {
-            let led = cluster.ghost.leaders().iter().rfind(|elected| elected.id == server.id);
-            let has_seen_later_term = led.is_some_and(|elected| elected.term < server.term());
-            let cause =
-                if has_seen_later_term { format!("saw term {},\n", server.term()) } else { String::new() };
-            Some(word(&format!("{cause}stepped down")).color(Color::Ink))
-        }
         "follower" if members::is_deciding(cluster, server) => Some(word("one vote")),
         "follower" if cluster.focus == Focus::Membership => configuration(cluster, server).map(word),
         "follower" if honors_lease(cluster, server) => Some(Token::note("won’t vote yet")),
@@ -218,42 +303,30 @@ fn configuration(cluster: &Cluster<'_>, server: &Server) -> Option<&'static str>
     }
 }
 
-/// Adds the network links. A crowded ring shows only those that a leader, a candidate, or a waiting client uses.
+/// Adds the network links. Those of a leader, a candidate, a waiting client, or a message are shown.
 pub(super) fn connect(drawing: &mut Drawing, cluster: &Cluster<'_>) {
     let world = cluster.world;
-    let node_count = world.nodes().len();
-    let is_crowded = node_count * (node_count - 1) / 2 > WIRES_MAX;
     let focal = Tally::focal(cluster).map(|tally| tally.server.id);
 
     let uses = |from: NodeId, to: NodeId| match &world.node(from).process {
-        _ if !world.is_up(from) || !world.is_up(to) => false,
+        _ if !world.is_up(from) || !world.is_up(to) || !cluster.log.is_connected(from, to) => false,
         Member::Client(client) => client.leader == to && client.requests.pending().is_some(),
         Member::Server(server) => {
             (server.is_leader() || focal == Some(from)) && server.configuration.members().has(to)
         }
     };
 
+    // A lesson draws each message's own trail.
+    let carries = |from, to| {
+        let mut flights = world.flights().iter().filter(|flight| (flight.from, flight.to) == (from, to));
+        !cluster.is_guided && world.is_up(to) && flights.any(|flight| !flight.message.is_heartbeat())
+    };
+
     for a in world.servers() {
         for b in world.ids().filter(|b| *b > a) {
-            drawing.wire(Wire::new(a, b).quiet(is_crowded && !uses(a, b) && !uses(b, a)));
+            let is_used = uses(a, b) || uses(b, a) || carries(a, b) || carries(b, a);
+            drawing.wire(Wire::new(a, b).idle(!is_used));
         }
-    }
-    label_crashed_leader(drawing, cluster);
-}
-
-/// Labels the latest leader "was leader" if it crashed while leading. Membership scenes and crowded rings omit the label.
-fn label_crashed_leader(drawing: &mut Drawing, cluster: &Cluster<'_>) {
-    let world = cluster.world;
-    if let Some(old) = cluster.ghost.leaders().last().and_then(|elected| cluster.server(elected.id))
-        && old.is_leader()
-        && !world.is_up(old.id)
-        && cluster.focus == Focus::Elections
-        && world.nodes().len() <= 5
-        && let Some(body) = drawing.area(old.id)
-    {
-        let words = Token::row([Token::icon(Icon::CROWN).scaled(75), Token::text("was leader").bold()]);
-        let side = if old.id.0 == 0 { Side::Left } else { Side::Above };
-        drawing.label(words.color(Color::Gray), body.grown(8), side);
     }
 }
 
@@ -272,7 +345,16 @@ fn lease(cluster: &Cluster<'_>, server: &Server) -> Token {
 /// A client as a person, with the status of its latest request. A wide drawing adds a gauge of the time until it times out.
 fn client_actor(drawing: &Drawing, cluster: &Cluster<'_>, id: NodeId, size: i64) -> Actor {
     let actor = Actor::of(id, Silhouette::Person).size((size, size));
+    let actor = if cluster.look == Look::Writes { actor.color(tokens::client_color(id)) } else { actor };
     let Some(request) = latest_request(cluster, id) else { return actor };
+    if cluster.look == Look::Writes {
+        let actor = actor.short_name(format!("{id}: {}", request.label));
+        let chip = match request.status.trim_prefix(&request.label).trim() {
+            status if request.color == Color::Green => Token::chip(status).color(Color::Green),
+            status => Token::chip(status).style(Style::Outline),
+        };
+        return actor.status(chip.round());
+    }
 
     let status = Token::text(request.status).bold().color(request.color);
     match cluster.log.countdown(id, place_of::<Member>(Timer::Retry)) {
@@ -310,6 +392,13 @@ pub(super) fn reply_label(cluster: &Cluster<'_>, id: NodeId, serial: u32, outcom
     }
 }
 
+/// Whether a server has deleted a client's latest request from its log, and the client hasn't retried since.
+fn is_overwritten_request(cluster: &Cluster<'_>, id: NodeId) -> bool {
+    let last_step = cluster.log.records().iter().rposition(|record| record.node == Some(id)).unwrap_or(0);
+    let mut since = cluster.events().take_while(|logged| logged.step > last_step);
+    since.any(|logged| matches!(logged.event, Event::Deleted(_, entry) if writes::client(entry) == Some(id)))
+}
+
 pub(super) fn latest_request(cluster: &Cluster<'_>, id: NodeId) -> Option<Request> {
     let client = cluster.world.node(id).process.client()?;
     let mut operations = cluster.ghost.operations().operations().iter().enumerate();
@@ -336,6 +425,7 @@ pub(super) fn latest_request(cluster: &Cluster<'_>, id: NodeId) -> Option<Reques
     let (status, color) = match latest.outcome {
         Outcome::Unknown if client.requests.pending().is_none() => ("gave up".to_owned(), Color::Ink),
         Outcome::Unknown if is_lost => ("no reply".to_owned(), Color::Red),
+        Outcome::Unknown if is_overwritten_request(cluster, id) => ("no reply".to_owned(), Color::Gray),
         Outcome::Unknown => ("waiting".to_owned(), Color::Gray),
         Outcome::Saw(value) if is_stale => (format!("stale: {}", value_name(value)), Color::Red),
         Outcome::Saw(value) if is_overwritten(value) => (format!("was {}", value_name(value)), Color::Ink),

@@ -1,13 +1,24 @@
 //! The showcase of the Raft demos: a ring of servers whose leader the reader can crash, described without Raft's terms.
 
+use super::units;
 use crate::raft::demo::ELECTION;
+use crate::raft::ghost::GhostState;
 use crate::raft::node::Member;
+use crate::raft::node::log::Payload;
 use crate::raft::node::message::Message;
 use crate::raft::node::server::{Role, Server};
+use crate::raft::scenarios::HELLO;
+use demos_engine::check::linearizability::Kind;
 use demos_engine::lesson::Showcase;
+use demos_engine::order::in_order;
 use demos_engine::scene::EventLog;
-use demos_engine::scene::drawing::{Actor, Color, Drawing, Icon, MessageStyle, Token, Transit};
+use demos_engine::scene::drawing::{
+    Actor, Align, Color, Drawing, Icon, MessageStyle, Rect, Side, Silhouette, Style, Token, Transit, Wire,
+};
 use demos_engine::sim::{Action, Intervention, NodeId, World};
+
+/// The data of the run [`HELLO`].
+const WORD: &str = "HELLO";
 
 /// The servers at one moment.
 struct Cluster<'a> {
@@ -20,6 +31,7 @@ struct Cluster<'a> {
 pub(in crate::raft) fn showcase<'a>(
     drawing: Drawing,
     world: &'a World<Member>,
+    ghost: &GhostState,
     log: EventLog<'a>,
     messages: impl Iterator<Item = Transit<'a, Message>>,
 ) -> Showcase {
@@ -28,7 +40,12 @@ pub(in crate::raft) fn showcase<'a>(
     let cluster = Cluster { log, running, crashed };
 
     let mut drawing = drawing.with_height(380, 350);
-    drawing.peers(drawing.bounds(), world.ids().map(|id| cluster.actor(id)));
+    if cluster.has_letters() {
+        cluster.draw_cards(&mut drawing, ghost);
+    } else {
+        let peer = |id| cluster.with_role(Actor::peer(id).color(Color::Gray).timer(cluster.timer(id)), id);
+        drawing.peers(drawing.bounds(), world.ids().map(peer));
+    }
     drawing.messages(messages, 0, style);
 
     let showcase = Showcase::new(drawing, cluster.text());
@@ -40,6 +57,18 @@ pub(in crate::raft) fn showcase<'a>(
     } else {
         showcase.with_action("Crash the leader", cluster.leader().map(Intervention::Crash))
     }
+}
+
+/// The committed writes on a server's disk, each as a letter. The value 1 is the first letter of [`WORD`].
+fn letters<'a>(server: &'a Server, ghost: &'a GhostState) -> impl Iterator<Item = &'static str> + 'a {
+    let stored = server.log().entries().iter().zip(ghost.committed());
+    stored.filter_map(|(entry, committed)| match entry.payload {
+        Payload::Request(request) if *entry == committed.entry => {
+            let Kind::Write(value) = request.operation.kind else { return None };
+            WORD.get(value.0.checked_sub(1)? as usize..value.0 as usize)
+        }
+        _ => None,
+    })
 }
 
 fn style(transit: &Transit<'_, Message>) -> MessageStyle {
@@ -80,32 +109,86 @@ impl Cluster<'_> {
         self.current(|role| matches!(role, Role::Leader(_))).pop()
     }
 
-    fn actor(&self, id: NodeId) -> Actor {
-        let actor = Actor::peer(id).color(Color::Gray);
+    fn with_role(&self, actor: Actor, id: NodeId) -> Actor {
         match self.running.iter().find(|server| server.id == id).map(|server| &server.role) {
-            Some(Role::Leader(_)) => actor.color(Color::Teal).filled(true).icon(Icon::CROWN).status("leader"),
-            Some(Role::Candidate { .. }) => actor.color(Color::Blue).filled(true).status("asks for votes"),
-            _ => self.follower(actor, id),
+            Some(Role::Leader(_)) => {
+                actor.color(Color::Teal).filled(true).icon(Icon::CROWN).status(Token::text("leader").bold())
+            }
+            Some(Role::Candidate { .. }) => {
+                actor.color(Color::Blue).filled(true).status(Token::text("asks for votes").bold())
+            }
+            _ => actor,
         }
     }
 
-    /// A follower with its timer. While no server leads or campaigns, the timers count down, and the shortest stands out.
-    fn follower(&self, actor: Actor, id: NodeId) -> Actor {
-        let left = |id| self.log.countdown(id, ELECTION).map(|(left, _)| left);
-        let longest = self.running.first().map(|server| *server.config.election_timeout.end());
-        let actor = actor.timer(left(id).zip(longest));
+    /// The time left on a server's election timer, and the longest timeout.
+    fn timer(&self, id: NodeId) -> Option<(u64, u64)> {
+        let (left, _) = self.log.countdown(id, ELECTION)?;
+        Some((left, *self.running.first()?.config.election_timeout.end()))
+    }
 
-        let are_all_followers = self.current(|role| !matches!(role, Role::Follower { .. })).is_empty();
-        if !are_all_followers {
-            return actor;
+    /// Whether the run has data to show.
+    fn has_letters(&self) -> bool {
+        self.log.scenario() == HELLO.id
+    }
+
+    /// Whether the reader has crashed a server.
+    fn has_acted(&self) -> bool {
+        self.log.interventions().iter().any(|action| matches!(action.what, Intervention::Crash(_)))
+    }
+
+    /// Draws five servers as cards with their committed letters and their timers.
+    fn draw_cards(&self, drawing: &mut Drawing, ghost: &GhostState) {
+        let (size, centers) = drawing.pick(
+            ((190, 96), [(440, 54), (760, 166), (610, 300), (270, 300), (120, 166)]),
+            ((116, 68), [(180, 40), (299, 160), (268, 286), (92, 286), (61, 160)]),
+        );
+        let sides = [Side::Left, Side::Above, Side::Below, Side::Below, Side::Above];
+        let leader = self.leader();
+        let active = self.current(|role| !matches!(role, Role::Follower { .. }));
+
+        for server in in_order(self.running.iter().chain(&self.crashed), |server| server.id) {
+            let id = server.id;
+            let color = if leader.is_some() { Color::Teal } else { Color::Gray };
+            let card = Actor::new(id, Silhouette::Server, centers[id.index()]).size(size).color(color);
+            let inside = drawing.actor(self.with_role(card.caption(sides[id.index()]), id));
+
+            let tile = drawing.pick(32, 20);
+            let tile = |letter| {
+                Token::chip(letter).compact().scaled(drawing.pick(130, 108)).min_size(tile - 1, tile)
+            };
+            let letters = Token::row(letters(server, ghost).map(tile)).gap(drawing.pick(4, 2));
+            let letters = letters.color(Color::Gold).durable().key("letters");
+            let tiles = drawing.hold(id, letters, inside.center().offset(0, -drawing.pick(5, 4)));
+
+            if let Some((left, longest)) = self.timer(id) {
+                let track =
+                    Rect::new(tiles.x, tiles.bottom() + drawing.pick(7, 5), tiles.width, drawing.pick(7, 5));
+                let width = track.width * units(left) / units(longest);
+                drawing.region(track, Color::Gray, Style::Soft);
+                drawing.region(
+                    Rect::new(track.x, track.y, width.min(track.width), track.height),
+                    color,
+                    Style::Solid,
+                );
+            }
+
+            for other in NodeId::all(id.0) {
+                let is_used = [other, id].iter().any(|it| active.contains(it))
+                    && self.crashed.iter().all(|it| it.id != other && it.id != id);
+                drawing.wire(Wire::new(other, id).idle(!is_used));
+            }
         }
 
-        let Some(own) = left(id) else { return actor };
-        let countdown = Token::text(format!("waits {own} ms"));
-        if self.running.iter().filter_map(|server| left(server.id)).all(|other| own <= other) {
-            actor.color(Color::Blue).status(countdown.bold())
-        } else {
-            actor.status(countdown)
+        if let Some(card) = leader.and_then(|id| drawing.area(id)).filter(|_| !self.has_acted()) {
+            let invitation = Token::text(drawing.pick(
+                "← Click to crash it",
+                "← Tap to
+crash it",
+            ))
+            .bold();
+            let invitation = invitation.color(Color::Blue).align(Align::Start).for_buttons();
+            drawing.put(invitation, (card.right() + 12, card.center().y - 8));
         }
     }
 
@@ -171,7 +254,9 @@ impl Cluster<'_> {
         let is_new = self.log.records()[since..]
             .iter()
             .any(|record| record.action == Some(Action::Fire(leader, ELECTION)));
-        let state = if is_new {
+        let state = if is_new && self.has_letters() {
+            format!("The servers voted, {leader} is the new leader, and the data survived.")
+        } else if is_new {
             format!("The servers voted, and {leader} is the new leader.")
         } else {
             format!("The cluster carries on, with {leader} as its leader.")

@@ -2,10 +2,11 @@
 
 use std::ops::RangeInclusive;
 
+use super::look::Look;
 use super::rows::Rows;
 use super::story::Story;
 use super::tally::Tally;
-use super::{Cluster, Focus, logs, terms, tokens};
+use super::{Cluster, Focus, logs, terms, tokens, writes};
 use crate::raft::node::log::{Entry, LogIndex, Payload};
 use crate::raft::node::server::Server;
 use crate::raft::node::store::{FIRST_WORD, Operation, key_name, value_name};
@@ -50,6 +51,8 @@ pub(super) struct Slots<'a> {
     labels_width: i64,
     /// Whether each entry has its term above it, which replaces the labels after the logs.
     has_captions: bool,
+    /// In a lesson about writes, the entries before this index are history, and pale.
+    first_vivid: LogIndex,
     /// The space between two cells.
     gap: i64,
     /// The width of a cell that shows only a term or a symbol.
@@ -121,9 +124,7 @@ fn span_label(span: &Span) -> String {
 
 /// The last index that needs a column: that of an entry, a deleted entry, or an entry that a violation is about.
 fn last_column(cluster: &Cluster<'_>, story: &Story) -> u32 {
-    // Figure 7 needs the room after its logs for the deleted entries, unless an election has it.
-    let needs_columns = cluster.focus != Focus::Terms || !story.elections.is_empty();
-    let deleted = story.repair.deletions.iter().filter(|_| needs_columns).map(|it| it.index);
+    let deleted = story.repair.deletions.iter().map(|it| it.index);
     let indexes = cluster.violations().map(|(_, index)| index).chain(deleted);
     indexes.fold(cluster.last_index(), LogIndex::max).0.max(1)
 }
@@ -132,12 +133,13 @@ fn last_column(cluster: &Cluster<'_>, story: &Story) -> u32 {
 fn priorities(cluster: &Cluster<'_>, story: &Story, last: u32) -> Vec<u32> {
     let forks = forks(cluster);
 
-    // The outlined entries, the start of each conflict, the last entry, the probes, the first entry that a shorter log
-    // lacks, and the first few conflicting entries.
+    // The outlined entries, the start of each conflict, the first deletion, the last entry, the probes, the first entry
+    // that a shorter log lacks, and the first few conflicting entries.
     let mut wanted: Vec<u32> = cluster.violations().map(|(_, index)| index.0).collect();
     wanted.extend(story.stake.map(|stake| stake.index.0));
     wanted.extend(Tally::headline(cluster).map(|tally| tally.server.log().last_index().0));
     wanted.extend(forks.iter().filter(|index| is_conflict(cluster, **index)));
+    wanted.extend(story.repair.deletions.iter().map(|it| it.index.0).min());
     wanted.push(last);
     wanted.extend(story.repair.walks.iter().filter_map(|walk| Some(walk.probes.last()?.index.0)));
     wanted.extend(forks);
@@ -230,21 +232,37 @@ fn greatest_number(cluster: &Cluster<'_>) -> u32 {
 }
 
 impl<'a> Slots<'a> {
-    fn empty(drawing: &Drawing, cluster: &'a Cluster<'a>, content: Content, left: i64, width: i64) -> Self {
+    fn empty(
+        drawing: &Drawing,
+        cluster: &'a Cluster<'a>,
+        story: &Story,
+        content: Content,
+        left: i64,
+        width: i64,
+    ) -> Self {
         // A cell has room for at least two digits.
         let digits = i64::from(greatest_number(cluster).max(10).ilog10() + 1);
-        let is_marked = terms::are_marked(cluster);
+        // Beside the lanes, terms are named only to tell conflicting logs apart without their colors.
+        let names_terms = match cluster.look {
+            Look::Lanes => first_conflict(cluster).is_some(),
+            look => !look.is_plain(),
+        };
+        let is_marked = names_terms && terms::are_marked(cluster);
         let has_snapshot = cluster.servers().any(|server| server.log().snapshot().is_some());
         let has_captions = is_marked && cluster.has_tall_rows && content == Content::Command && !has_snapshot;
         Self {
             cluster,
             content,
             has_captions,
+            first_vivid: match cluster.look {
+                Look::Writes => writes::subject(cluster, story).unwrap_or(cluster.last_index().next()),
+                _ => LogIndex(0),
+            },
             columns: Vec::new(),
             left,
             right: left + width,
             labels_width: if is_marked && !has_captions { drawing.pick(34, 26) } else { 0 },
-            gap: drawing.pick(6, 4),
+            gap: if cluster.look == Look::Writes { drawing.pick(22, 16) } else { drawing.pick(6, 4) },
             number_width: drawing.pick(digits * 10 + 6, digits * 8 + 3),
         }
     }
@@ -263,14 +281,14 @@ impl<'a> Slots<'a> {
         }
 
         let content = if terms::are_in_cells(cluster) { Content::TermAndCommand } else { Content::Command };
-        let slots = Self::empty(drawing, cluster, content, left, width);
+        let slots = Self::empty(drawing, cluster, story, content, left, width);
         let slots = slots.with_columns(drawing, (1..=last).map(|index| index..=index).collect());
         let (used, room) = slots.unused();
         (used <= room).then_some(slots)
     }
 
     /// As many columns as fit in `width`. The entries are abbreviated, unless they are membership changes and the first
-    /// conflict between the logs has a column anyway.
+    /// conflict between the logs has a column anyway, or the table has no legend to explain them.
     pub(super) fn folded(
         drawing: &Drawing,
         cluster: &'a Cluster<'a>,
@@ -281,7 +299,7 @@ impl<'a> Slots<'a> {
         let last = last_column(cluster, story);
         let wanted = priorities(cluster, story, last);
         let fold = |content| {
-            let slots = Self::empty(drawing, cluster, content, left, width);
+            let slots = Self::empty(drawing, cluster, story, content, left, width);
             let fits = |spans: &[Span]| {
                 let used: i64 = spans.iter().map(|span| slots.width_of(drawing, span) + slots.gap).sum();
                 used <= width - slots.labels_width
@@ -292,6 +310,9 @@ impl<'a> Slots<'a> {
 
         if terms::are_in_cells(cluster) {
             return fold(Content::Term);
+        }
+        if cluster.look.is_plain() {
+            return fold(Content::Command);
         }
         if cluster.focus == Focus::Membership {
             let slots = fold(Content::Command);
@@ -328,7 +349,13 @@ impl<'a> Slots<'a> {
         let widths =
             labels.filter(|label| label.len() > 3).map(|label| drawing.size_of(&Token::text(label).bold()).0);
         // Short labels get one width, so that `x=1` and `x=2` have equal cells. In tall rows, `term 1` must fit too.
-        let short_width = if cluster.has_tall_rows { drawing.pick(42, 34) } else { drawing.pick(34, 24) };
+        let short_width = if cluster.look == Look::Writes {
+            drawing.pick(52, 38)
+        } else if cluster.has_tall_rows {
+            drawing.pick(42, 34)
+        } else {
+            drawing.pick(34, 24)
+        };
         let text_width = widths.fold(short_width, i64::max);
         text_width
             + if self.content == Content::Command { drawing.pick(12, 8) } else { self.number_width + 2 }
@@ -346,6 +373,11 @@ impl<'a> Slots<'a> {
 
     pub(super) fn right(&self) -> i64 {
         self.right
+    }
+
+    /// The right edge of the columns, with labels that directly follow them.
+    pub(super) fn end(&self) -> i64 {
+        self.unused().0 + self.labels_width
     }
 
     /// The left and right edges of the room for further columns.
@@ -370,6 +402,7 @@ impl<'a> Slots<'a> {
         }
         // A narrow column or a range of indexes leaves no room for this word before it.
         if self.columns.len() > 1
+            && cluster.look != Look::Writes
             && self.columns[0].width > drawing.pick(0, 20)
             && !is_folded(&self.columns[0].span)
         {
@@ -378,7 +411,8 @@ impl<'a> Slots<'a> {
                 (self.left + drawing.pick(2, 6), rows.heading_y()),
             );
         }
-        let labels_x = self.right - self.gap - self.labels_width / 2 + 2;
+        let right = if cluster.look == Look::Lanes { self.end() } else { self.right };
+        let labels_x = right - self.gap - self.labels_width / 2 + 2;
         if self.labels_width > 0 {
             drawing.put(Token::note(terms::HEADING), (labels_x, rows.heading_y()));
         }
@@ -387,7 +421,7 @@ impl<'a> Slots<'a> {
             let track = rows.cell(server.id, self.left, self.right - self.left - self.gap);
             let is_leader = cluster.leader().is_some_and(|leader| leader.id == server.id);
             // The pale entries of Figure 7 would blend into a track.
-            if cluster.focus != Focus::Terms {
+            if cluster.focus != Focus::Terms && !cluster.look.is_plain() {
                 drawing.region(track, if is_leader { Color::Teal } else { Color::Gray }, Style::Soft);
             }
 
@@ -414,20 +448,25 @@ impl<'a> Slots<'a> {
             || drawing.size_of(&Token::note(span_label(&column.span))).0 <= column.width + self.gap
     }
 
-    /// A column's indexes. They are red if the logs conflict there, except in Figure 7, where most do.
+    /// A column's indexes. They are red if the logs conflict there, except in Figure 7, where most do, and where the
+    /// counts beside the logs say so.
     fn heading(&self, drawing: &Drawing, column: &Column) -> Token {
         let span = &column.span;
         let indexes = span_label(span);
-        let text = if self.columns.len() == 1 {
+        let named = format!("index {indexes}");
+        let text = if self.cluster.look == Look::Writes && !is_folded(span) {
+            &named
+        } else if self.columns.len() == 1 {
             "log"
         } else if self.is_numbered(drawing, column) {
             &indexes
         } else {
             "…"
         };
-        let heading = Token::note(text).key(format!("index {indexes}"));
-        let is_marked =
-            self.cluster.focus != Focus::Terms && span.clone().any(|index| is_conflict(self.cluster, index));
+        let heading = Token::note(text).key(&named);
+        let is_marked = self.cluster.focus != Focus::Terms
+            && self.cluster.look != Look::Writes
+            && span.clone().any(|index| is_conflict(self.cluster, index));
         if is_marked { heading.bold().color(Color::Red) } else { heading }
     }
 
@@ -473,6 +512,8 @@ impl<'a> Slots<'a> {
         let chip = tokens::styled(cluster, chip, index, entry).key(format!("stored {first} {}", entry.term));
         let chip = if has_one_term { chip } else { chip.color(Color::Gray) };
         let chip = if logs::is_unaware(cluster, server, index) { chip.style(Style::Outline) } else { chip };
+        let is_history = index < self.first_vivid && cluster.is_committed(index, entry);
+        let chip = if is_history { chip.style(Style::Soft) } else { chip };
         let is_mistaken = logs::is_mistaken(cluster, server, index);
         let chip = if is_mistaken { chip.style(Style::Solid).color(Color::Red) } else { chip };
         drawing.hold(server.id, chip, area.center());
@@ -498,7 +539,8 @@ impl<'a> Slots<'a> {
 
         // A line marks a change of term, for readers who can't tell the colors apart.
         let previous_term = log.get(first.previous()).map(|previous| previous.term);
-        if self.labels_width > 0 && previous_term.is_some_and(|term| Some(term) != log.term_at(first)) {
+        let has_line = self.labels_width > 0 || cluster.look == Look::Lanes;
+        if has_line && previous_term.is_some_and(|term| Some(term) != log.term_at(first)) {
             let x = cell.x - self.gap / 2;
             drawing.line(Line::new((x, cell.y - 3), (x, cell.bottom() + 3)));
         }

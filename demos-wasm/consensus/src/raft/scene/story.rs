@@ -2,6 +2,7 @@
 //! or the consistency check.
 
 use super::election::{Election, Stake};
+use super::look::Look;
 use super::minority::Minority;
 use super::repair::Repair;
 use super::{Cluster, Focus, slots};
@@ -26,13 +27,19 @@ impl Story {
         let stake = elections.last().and_then(|latest| latest.stake(cluster));
         // Once the entry is deleted, its former copies are no majority to outline.
         let stake = stake.filter(|_| minority.is_none() && !repair.has_lost_commit(cluster));
-        if stake.is_some() || minority.is_some() || cluster.focus == Focus::Membership {
+        if stake.is_some()
+            || minority.is_some()
+            || cluster.focus == Focus::Membership
+            || cluster.look.is_plain()
+        {
             repair.walks.clear();
         }
 
         let has_conflict = !repair.deletions.is_empty() || slots::first_conflict(cluster).is_some();
-        let is_about_logs = cluster.focus == Focus::Terms || cluster.focus == Focus::Clients && has_conflict;
-        if is_about_logs || minority.as_ref().is_some_and(|minority| minority.is_healed) {
+        let is_about_logs = cluster.focus == Focus::Terms
+            || cluster.focus == Focus::Clients && cluster.look != Look::Writes && has_conflict;
+        let is_healed = minority.as_ref().is_some_and(|minority| minority.is_healed);
+        if is_about_logs || is_healed && cluster.look != Look::Lanes {
             elections.retain(|election| election.is_current);
         }
         if !is_about_logs {

@@ -1,14 +1,14 @@
-//! The table beside the ring. Each server has a row with its name, its log, and its votes.
+//! The table beside the ring. Each server has a row with its name, its log, and its votes or its lane.
 
 use super::election::{self, Stake};
 use super::headline::Headline;
-use super::minority::Minority;
+use super::look::Look;
 use super::rows::Rows;
-use super::slots::Slots;
+use super::slots::{self, Slots};
 use super::story::Story;
 use super::tally::{Kind, Tally};
 use super::view::label;
-use super::{Cluster, Focus, legend, majorities, ring, set, units};
+use super::{Cluster, Focus, lanes, legend, majorities, ring, set, units, writes};
 use crate::raft::node::configuration::Servers;
 use crate::raft::node::log::LogIndex;
 use crate::raft::node::server::{Role, Server};
@@ -31,18 +31,24 @@ pub(super) struct Poll {
 }
 
 /// The heights of the counts and the headline, and of the legend below them.
-pub(super) fn footer_heights(drawing: &Drawing) -> (i64, i64) {
-    drawing.pick((46, 42), (33, 28))
+pub(super) fn footer_heights(drawing: &Drawing, cluster: &Cluster<'_>) -> (i64, i64) {
+    match cluster.look {
+        Look::Lanes => (drawing.pick(20, 18), 0),
+        Look::Writes => (0, 0),
+        Look::Service | Look::Logs => drawing.pick((46, 42), (33, 28)),
+    }
 }
 
 /// The width and height of the table.
 pub(super) fn size(drawing: &Drawing, cluster: &Cluster<'_>) -> (i64, i64) {
     let wide_width = match cluster.focus {
+        _ if cluster.look == Look::Lanes => 524,
+        _ if cluster.look == Look::Writes => 444,
         Focus::Terms => 516,
         Focus::Elections => 504,
         Focus::Clients | Focus::Membership => 480,
     };
-    let (counts, legend) = footer_heights(drawing);
+    let (counts, legend) = footer_heights(drawing, cluster);
     (
         drawing.pick(wide_width, drawing.bounds().width),
         Rows::new(drawing, cluster, 0).bottom() + counts + legend,
@@ -75,6 +81,7 @@ impl<'a> Layout<'a> {
         let name_width = drawing.pick(36, 28).max(widest(&|server| server.id.to_string()) + 6);
         let logs_x = area.x + name_width + drawing.pick(2, 0);
         let state_width = match cluster.focus {
+            _ if cluster.look.is_plain() => 0,
             Focus::Clients if drawing.names().is_own() => {
                 widest(&|_| state_heading(cluster)).max(widest(&|server| state(cluster, server))) + 8
             }
@@ -95,18 +102,27 @@ impl<'a> Layout<'a> {
 
         let has_pre_candidate =
             cluster.running().any(|server| matches!(server.role, Role::PreCandidate { .. }));
-        let has_polls = has_pre_candidate || !story.elections.is_empty() || story.minority.is_some();
-        let is_healed = story.minority.as_ref().is_some_and(|minority| minority.is_healed);
+        let has_polls = cluster.look == Look::Logs && (has_pre_candidate || !story.elections.is_empty());
         let fitted = |poll_count| (poll_count, unfolded(poll_count).unwrap_or_else(|| folded(poll_count)));
         let (poll_count, slots) = match cluster.focus {
+            _ if cluster.look.is_plain() => {
+                let width = match cluster.look {
+                    Look::Writes => logs_width(0) - writes::width(drawing),
+                    // The logs cover more of the lanes only to show how they differ.
+                    _ if story.repair.deletions.is_empty() && slots::first_conflict(cluster).is_none() => {
+                        drawing.pick(160, 76)
+                    }
+                    _ => drawing.pick(210, 122),
+                };
+                let slots = Slots::unfolded(drawing, cluster, story, logs_x, width);
+                (0, slots.unwrap_or_else(|| Slots::folded(drawing, cluster, story, logs_x, width)))
+            }
             Focus::Membership => fitted(2),
             Focus::Terms => (usize::from(has_polls), folded(usize::from(has_polls))),
             _ if !has_polls => fitted(0),
             // The earlier election gives its room to a log that needs it.
-            Focus::Elections if !is_healed || !story.elections.is_empty() => {
-                unfolded(2).map_or_else(|| fitted(1), |slots| (2, slots))
-            }
-            _ => fitted(1),
+            Focus::Elections => unfolded(2).map_or_else(|| fitted(1), |slots| (2, slots)),
+            Focus::Clients => fitted(1),
         };
         Self {
             area,
@@ -179,32 +195,65 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>, story: &Story, 
     }
     draw_servers(drawing, cluster, &layout);
     story.repair.draw(drawing, cluster, rows, slots);
-    slots.draw(drawing, rows);
 
+    match cluster.look {
+        Look::Lanes => draw_lanes(drawing, cluster, story, &layout),
+        Look::Writes => {
+            slots.draw(drawing, rows);
+            writes::draw(drawing, cluster, story, rows, slots);
+        }
+        Look::Service | Look::Logs => {
+            slots.draw(drawing, rows);
+            draw_polls(drawing, cluster, story, &layout);
+            emphasize(drawing, cluster, story, &layout);
+            draw_footer(drawing, cluster, story, &layout);
+        }
+    }
+}
+
+/// Draws the lanes. From the first entry on, the logs cover their oldest part.
+fn draw_lanes(drawing: &mut Drawing, cluster: &Cluster<'_>, story: &Story, layout: &Layout<'_>) {
+    let Layout { area, rows, ref slots, name_width, .. } = *layout;
+    let x = area.x + name_width + 2;
+    let lanes = Rect::new(x, area.y, area.right() - x - drawing.pick(6, 8), area.height);
+
+    let mut left = lanes.x;
+    if cluster.last_index().0 > 0 || !story.repair.deletions.is_empty() {
+        let end = slots.end();
+        let x = x - 5;
+        drawing.region(
+            Rect::new(x, area.y, end - x, rows.bottom() - area.y - drawing.pick(8, 2)),
+            Color::Gray,
+            Style::Soft,
+        );
+        slots.draw(drawing, rows);
+        left = end + drawing.pick(6, 3);
+    }
+    lanes::draw(drawing, cluster, story, rows, lanes, left);
+}
+
+/// Draws the latest polls that have room.
+fn draw_polls(drawing: &mut Drawing, cluster: &Cluster<'_>, story: &Story, layout: &Layout<'_>) {
     let cell = layout.poll_cell(0);
     let polls = match cluster.focus {
         Focus::Membership => majorities::polls(drawing, cluster, cell),
         _ => election::polls(drawing, cluster, &story.elections, cell),
     };
-    // The sides of a partition are counted in the last column, unless an open election needs it.
-    let is_voting = story.elections.iter().any(|election| election.is_current);
-    let counts_sides = story.minority.is_some() && (layout.poll_count > 1 || !is_voting);
-    let skipped = polls.len().saturating_sub(layout.poll_count - usize::from(counts_sides));
+    let skipped = polls.len().saturating_sub(layout.poll_count);
     for (position, poll) in polls.into_iter().skip(skipped).enumerate() {
-        draw_poll(drawing, &layout, layout.poll_cell(position), poll);
+        draw_poll(drawing, layout, layout.poll_cell(position), poll);
     }
-    if let Some(minority) = &story.minority {
-        draw_sides(drawing, cluster, &layout, minority, counts_sides);
-    }
-    emphasize(drawing, cluster, story, &layout);
+}
 
-    let (counts_height, legend_height) = footer_heights(drawing);
-    let footer = Rect::new(area.x + 2, rows.bottom(), layout.polls_x - area.x - 2, counts_height);
+fn draw_footer(drawing: &mut Drawing, cluster: &Cluster<'_>, story: &Story, layout: &Layout<'_>) {
+    let area = layout.area;
+    let (counts_height, legend_height) = footer_heights(drawing, cluster);
+    let footer = Rect::new(area.x + 2, layout.rows.bottom(), layout.polls_x - area.x - 2, counts_height);
     if let Some(headline) = Headline::of(cluster, story) {
         drawing.arrange_in(footer, headline.part(drawing));
     }
     let legend_area = Rect::new(footer.x, footer.bottom(), area.width - 4, legend_height);
-    legend::draw(drawing, cluster, story, slots, legend_area);
+    legend::draw(drawing, cluster, story, &layout.slots, legend_area);
 }
 
 /// A server's value of the [shown key](shown_key). A key that is a word heads the column instead.
@@ -224,7 +273,7 @@ fn draw_servers(drawing: &mut Drawing, cluster: &Cluster<'_>, layout: &Layout<'_
     let rows = layout.rows;
     let name_x = layout.area.x + layout.name_width / 2;
     let state_x = layout.area.right() - layout.state_width / 2 - drawing.pick(0, 1);
-    if cluster.focus == Focus::Clients {
+    if layout.state_width > 0 {
         drawing.put(Token::note(state_heading(cluster)), (state_x, rows.heading_y()));
     }
 
@@ -232,7 +281,7 @@ fn draw_servers(drawing: &mut Drawing, cluster: &Cluster<'_>, layout: &Layout<'_
         let y = rows.cell(server.id, 0, 0).center().y;
         let name = Token::text(server.id.to_string()).bold().color(ring::role_color(cluster, server));
         drawing.put(name, (name_x, y));
-        if cluster.focus == Focus::Clients && cluster.world.is_up(server.id) {
+        if layout.state_width > 0 && cluster.world.is_up(server.id) {
             drawing.put(Token::text(state(cluster, server)).bold().scaled(94), (state_x, y));
         }
     }
@@ -295,44 +344,6 @@ fn draw_stake(drawing: &mut Drawing, cluster: &Cluster<'_>, layout: &Layout<'_>,
     }
 }
 
-/// Outlines the rows of a minority and of the majority. If `is_counted`, the last column says which can commit.
-fn draw_sides(
-    drawing: &mut Drawing,
-    cluster: &Cluster<'_>,
-    layout: &Layout<'_>,
-    minority: &Minority,
-    is_counted: bool,
-) {
-    let [can, cannot] = if minority.is_healed { ["could", "couldn’t"] } else { ["can", "can’t"] };
-    let sides = [
-        (minority.servers, "minority", cannot, Color::Ink, Style::Dashed),
-        (minority.majority, "majority", can, Color::Green, Style::Soft),
-    ];
-    for (servers, name, ability, color, style) in sides {
-        let bands = layout.bands(servers);
-        for band in &bands {
-            drawing.region(*band, color, style);
-        }
-
-        let Some(band) = bands.into_iter().max_by_key(|band| band.height) else { continue };
-        let count = format!("{} of {}", servers.count(), cluster.size());
-        let labels = [
-            format!("{name}\n{count}\n{ability} commit"),
-            format!("{name}\n{count}\n{ability}\ncommit"),
-            format!("{count}\n{ability}\ncommit"),
-            format!("{name}\n{count}"),
-            count,
-        ];
-        let fits = |(width, height): (i64, i64)| {
-            width <= layout.poll_width - drawing.pick(20, 6) && height <= band.height
-        };
-        let mut labels = labels.into_iter().map(|label| Token::text(label).bold().color(color));
-        if is_counted && let Some(label) = labels.find(|label| fits(drawing.size_of(label))) {
-            drawing.put(label, (layout.poll_cell(layout.poll_count - 1).center().x, band.center().y));
-        }
-    }
-}
-
 /// Draws the outlines and bands that give the reason for the headline.
 fn emphasize(drawing: &mut Drawing, cluster: &Cluster<'_>, story: &Story, layout: &Layout<'_>) {
     for (id, index) in cluster.violations() {
@@ -340,14 +351,6 @@ fn emphasize(drawing: &mut Drawing, cluster: &Cluster<'_>, story: &Story, layout
     }
     if let Some(stake) = story.stake {
         return draw_stake(drawing, cluster, layout, stake);
-    }
-
-    let has_free_rows =
-        story.minority.is_none() && story.repair.deletions.is_empty() && story.repair.walks.is_empty();
-    if let Some(election) = story.elections.last().filter(|it| it.is_current && has_free_rows) {
-        for (id, labels) in election.causes(cluster) {
-            layout.label_rows(drawing, Servers::only(id), &labels, Color::Ink);
-        }
     }
 
     // An outline around the new entries would compete with the reason for the deletions, or with a violation.

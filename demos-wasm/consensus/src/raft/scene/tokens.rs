@@ -1,7 +1,8 @@
 //! Icons and labels for votes, acknowledgments and log entries. Each looks the same in flight as it does at a server.
 
+use super::look::Look;
 use super::view::label;
-use super::{Cluster, Event, Focus, members};
+use super::{Cluster, Event, Focus, members, writes};
 use crate::raft::node::Member;
 use crate::raft::node::configuration::Servers;
 use crate::raft::node::log::{Entry, LogIndex, Payload, Term};
@@ -17,6 +18,8 @@ pub(super) const BALLOT: Icon =
 pub(super) fn term_color(cluster: &Cluster<'_>, term: Term) -> Color {
     match term.0 as usize {
         0 => Color::Gray,
+        // Blue and gold stand for the clients there.
+        _ if cluster.look == Look::Writes => Color::Pink,
         // Gold and purple stand for the configurations there.
         number if cluster.focus == Focus::Membership => [Color::Teal, Color::Blue, Color::Pink][number % 3],
         number => cluster.term_colors.get(number).copied().unwrap_or(Color::Gray),
@@ -101,6 +104,34 @@ pub(super) fn cell(drawing: &Drawing, texts: &[&str], cell: Rect) -> Token {
         .min_size(cell.width, cell.height)
 }
 
+/// A bar that fills `area`.
+pub(super) fn bar(area: Rect) -> Token {
+    Token::block(area.width, area.height)
+}
+
+/// A few words about the object that a lesson emphasizes.
+pub(super) fn remark(words: &str, color: Color) -> Token {
+    Token::note(words).bold().color(color)
+}
+
+/// A box for each of `total` servers, with a line after the majority. The first `count` are filled.
+pub(super) fn meter(drawing: &Drawing, count: i64, total: i64) -> Token {
+    let size = drawing.pick(15, 10);
+    let mut parts = Vec::new();
+    for place in 0..total {
+        let part = Token::block(size, size);
+        parts.push(if place < count {
+            part
+        } else {
+            part.color(Color::Gray).style(Style::Outline).faded(true)
+        });
+        if place == total / 2 {
+            parts.push(Token::block(2, size * 3 / 2).color(Color::Ink));
+        }
+    }
+    Token::row(parts).gap(drawing.pick(3, 2))
+}
+
 /// The labeled box for a log entry that `server` stores or sends.
 pub(super) fn entry(cluster: &Cluster<'_>, server: &Server, index: LogIndex, entry: &Entry) -> Token {
     let text = if cluster.focus == Focus::Terms {
@@ -126,8 +157,15 @@ pub(super) fn tentative(cluster: &Cluster<'_>) -> Style {
     if cluster.focus == Focus::Terms { Style::Soft } else { Style::Dashed }
 }
 
-/// The color of an entry's term, unless the entry holds one of the configurations that the scene shows.
+pub(super) fn client_color(client: NodeId) -> Color {
+    Color::nth(client.number() as usize - 1)
+}
+
+/// The color of an entry's term, unless the scene shows its client or its configuration.
 pub(super) fn entry_color(cluster: &Cluster<'_>, entry: &Entry) -> Color {
+    if cluster.look == Look::Writes {
+        return writes::client(entry).map_or(Color::Gray, client_color);
+    }
     if let Payload::Configuration(configuration) = entry.payload
         && let Some(color) = members::color(cluster, configuration)
     {

@@ -1,5 +1,6 @@
 //! The appearance of each message.
 
+use super::look::Look;
 use super::repair::Verdict;
 use super::tally::Tally;
 use super::view::operation_label;
@@ -25,11 +26,17 @@ pub(super) fn draw<'a>(
     let focal = Tally::focal(cluster).filter(Tally::is_election).map(|tally| tally.server.id);
     drawing.messages(messages, 0, |transit| {
         let style = style(cluster, transit, is_narrow);
-        if is_futile(cluster, transit)
-            || is_outdated(cluster, transit)
-            || focal.is_some_and(|focal| is_between_rivals(cluster, transit, focal))
-        {
+        let is_between_rivals = focal.is_some_and(|focal| is_between_rivals(cluster, transit, focal));
+        if is_futile(cluster, transit) || is_outdated(cluster, transit) || is_noise(cluster, transit) {
             style.in_focus(false)
+        } else if is_between_rivals && matches!(transit.message, Message::RequestVote { .. }) {
+            style.with_guided_token(None)
+        } else if is_between_rivals {
+            style.in_focus(false)
+        } else if is_stranded_write(cluster, transit) {
+            style.with_guided_token(None).in_focus(true)
+        } else if is_last_round(cluster, transit) {
+            style.in_focus(true)
         } else {
             style
         }
@@ -64,8 +71,44 @@ fn is_outdated(cluster: &Cluster<'_>, transit: &Sent<'_>) -> bool {
         }
 }
 
-/// Whether a lesson omits a request or a denial between two candidates, because it follows the requests of `focal`. A
-/// split vote would otherwise have twenty in flight.
+/// Whether a lesson with a plain table omits a message: the reply to a heartbeat, a heartbeat that would cover its sender at
+/// a pause, or a loss that the question has already shown.
+fn is_noise(cluster: &Cluster<'_>, transit: &Sent<'_>) -> bool {
+    let is_just_sent = cluster.pause().is_some() && transit.sent_step + 1 == cluster.log.records().len();
+    let is_known_loss =
+        cluster.look == Look::Writes && transit.fate == Fate::Lost && !is_stranded_write(cluster, transit);
+    cluster.look.is_plain()
+        && (is_routine_reply(cluster, transit)
+            || is_just_sent && transit.message.is_heartbeat()
+            || is_known_loss)
+}
+
+/// Whether a wall has stopped a new entry, at the question of a lesson about writes.
+fn is_stranded_write(cluster: &Cluster<'_>, transit: &Sent<'_>) -> bool {
+    cluster.look == Look::Writes
+        && cluster.pause().is_some_and(|record| record.note.is_none())
+        && transit.fate == Fate::Lost
+        && matches!(transit.message, Message::AppendEntries(sent) if !sent.entries.is_empty())
+        && !cluster.is_periodic(transit.sent_step)
+}
+
+fn is_routine_reply(cluster: &Cluster<'_>, transit: &Sent<'_>) -> bool {
+    matches!(transit.message, Message::Appended { agreement: Agreement::Matches(_), .. })
+        && cluster.cause(transit).is_some_and(|it| it.is_heartbeat || cluster.is_periodic(it.sent_step))
+}
+
+/// Whether a heartbeat was sent together with the one at whose arrival the lanes pause. They all stay, to show where the
+/// hearts on the lanes come from.
+fn is_last_round(cluster: &Cluster<'_>, transit: &Sent<'_>) -> bool {
+    let Some(EventKind::Arrival(id)) = cluster.pause().map(|record| record.happening) else { return false };
+    cluster.look == Look::Lanes
+        && transit.message.is_heartbeat()
+        && transit.fate == Fate::Delivered
+        && (cluster.origin)(id).is_some_and(|origin| origin.sent_step == transit.sent_step)
+}
+
+/// Whether a request or a denial is between two candidates, while a lesson follows the requests of `focal`. A split vote has
+/// twenty of each, so the other requests are dots, and their denials are omitted.
 fn is_between_rivals(cluster: &Cluster<'_>, transit: &Sent<'_>, focal: NodeId) -> bool {
     let requester = match transit.message {
         Message::RequestVote { .. } => transit.from,
@@ -87,6 +130,7 @@ fn style(cluster: &Cluster<'_>, transit: &Sent<'_>, is_narrow: bool) -> MessageS
     let scale = if is_narrow { 105 } else { 120 };
     let color = tokens::term_color(cluster, term);
 
+    let leader_color = if cluster.look == Look::Logs { color } else { Color::Teal };
     let candidate_color = |id| match cluster.server(id) {
         Some(candidate) if cluster.focus == Focus::Membership => tokens::candidate_color(cluster, candidate),
         _ => color,
@@ -99,21 +143,17 @@ fn style(cluster: &Cluster<'_>, transit: &Sent<'_>, is_narrow: bool) -> MessageS
     let chip = |text, color| Token::chip(text).color(color);
 
     match *transit.message {
-        Message::AppendEntries(ref sent) => append_entries_style(cluster, transit, sent, color, is_narrow),
-
-        Message::Appended { agreement: Agreement::Matches(_), .. }
-            if cluster
-                .cause(transit)
-                .is_some_and(|request| request.is_heartbeat || is_periodic(cluster, request.sent_step)) =>
-        {
-            MessageStyle::routine_reply().color(color)
+        Message::AppendEntries(ref sent) => {
+            append_entries_style(cluster, transit, sent, leader_color, is_narrow)
         }
+
+        _ if is_routine_reply(cluster, transit) => MessageStyle::routine_reply().color(leader_color),
         Message::Appended { agreement: Agreement::Matches(_), .. } => {
             MessageStyle::reply(badge(Icon::CHECK, Color::Green, "ack").key(format!("ack {}", transit.from)))
         }
         // Only the reply to a leader of an earlier term has no round.
         Message::Appended { round, .. } if round.0 == 0 => {
-            MessageStyle::reply(chip(format!("term {term}"), color))
+            MessageStyle::reply(chip(format!("term {term}"), leader_color))
         }
         Message::Appended { .. } => MessageStyle::reply(labeled(Verdict::Mismatch.badge(), "mismatch")),
 
@@ -122,7 +162,8 @@ fn style(cluster: &Cluster<'_>, transit: &Sent<'_>, is_narrow: bool) -> MessageS
         }
 
         Message::RequestVote { .. } => {
-            MessageStyle::payload(badge(Icon::QUESTION, candidate_color(transit.from), "vote?"))
+            let question = if cluster.look.is_plain() { "vote for me?" } else { "vote?" };
+            MessageStyle::payload(badge(Icon::QUESTION, candidate_color(transit.from), question))
         }
         Message::RequestPreVote { .. } => {
             MessageStyle::payload(badge(Icon::QUESTION, Color::Gray, "pre-vote?"))
@@ -134,13 +175,18 @@ fn style(cluster: &Cluster<'_>, transit: &Sent<'_>, is_narrow: bool) -> MessageS
         Message::PreVote { granted: true, .. } => {
             MessageStyle::reply(tokens::pre_vote(transit.from).message_label("pre-vote"))
         }
+        Message::Vote { .. } if cluster.look == Look::Lanes => {
+            MessageStyle::reply(badge(Icon::MINUS, Color::Red, "no").scaled(90))
+        }
         Message::Vote { .. } | Message::PreVote { .. } => refusal("no"),
         Message::TimeoutNow { .. } => {
             MessageStyle::payload(Token::icon(Icon::CROWN).message_label("take over"))
         }
 
         Message::Request { operation, .. } => {
-            MessageStyle::payload(chip(operation_label(operation), Color::Ink).style(Style::Outline))
+            let color =
+                if cluster.look == Look::Writes { tokens::client_color(transit.from) } else { Color::Ink };
+            MessageStyle::payload(chip(operation_label(operation), color).style(Style::Outline))
         }
         Message::Response { serial, outcome } => {
             let color = if matches!(outcome, Outcome::Mismatch | Outcome::Failed) {
@@ -154,7 +200,7 @@ fn style(cluster: &Cluster<'_>, transit: &Sent<'_>, is_narrow: bool) -> MessageS
     }
 }
 
-/// How an `AppendEntries` request is drawn. `color` is that of its term.
+/// How an `AppendEntries` request is drawn. `color` is that of a heartbeat.
 fn append_entries_style(
     cluster: &Cluster<'_>,
     transit: &Sent<'_>,
@@ -163,11 +209,14 @@ fn append_entries_style(
     is_narrow: bool,
 ) -> MessageStyle {
     match entries(cluster, transit.from, sent, is_narrow) {
-        Some(token) if !is_periodic(cluster, transit.sent_step) || is_needed(cluster, transit, sent) => {
+        Some(token) if !cluster.is_periodic(transit.sent_step) || is_needed(cluster, transit, sent) => {
             MessageStyle::payload(token)
         }
         None if is_probe(cluster, transit, sent) => {
             MessageStyle::payload(Verdict::Pending.badge().scaled(110))
+        }
+        _ if cluster.look == Look::Lanes && transit.fate != Fate::Lost => {
+            MessageStyle::routine().color(color).with_guided_token(Token::icon(Icon::HEART).color(color))
         }
         _ => MessageStyle::routine().color(color),
     }
@@ -183,11 +232,6 @@ fn is_probe(cluster: &Cluster<'_>, transit: &Sent<'_>, sent: &Entries) -> bool {
         && cluster
             .running()
             .any(|it| it.id == transit.to && it.config.rules.consistency_check && lacks_entry(it.log()))
-}
-
-/// Whether a timer caused this step, rather than a request or a reply. Every heartbeat repeats the unacknowledged entries.
-fn is_periodic(cluster: &Cluster<'_>, step: usize) -> bool {
-    cluster.log.records().get(step).is_some_and(|record| record.happening == EventKind::Timeout)
 }
 
 /// Whether a retransmission can change something: its running receiver lacks the last entry, their link isn't cut, and no

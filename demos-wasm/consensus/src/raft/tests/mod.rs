@@ -7,6 +7,7 @@ mod figures;
 mod free_play;
 mod ghost;
 mod hints;
+mod lessons;
 mod liveness;
 mod logs;
 mod members;

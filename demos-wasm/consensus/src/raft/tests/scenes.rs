@@ -15,7 +15,7 @@ use demos_engine::view::Html;
 const BALLOT_PATH: &str = "M2.5 .5h13";
 
 /// Plays a guided run to the first pause whose narration contains `words`, or to its last pause if `words` is empty.
-fn pause(demo: &str, settings: &str, words: &str) -> DemoRun {
+pub(super) fn pause(demo: &str, settings: &str, words: &str) -> DemoRun {
     let settings = parse_settings(&format!("scenario={settings}"));
     let mut run = pace::guided(registered(demo), &settings).unwrap();
     let mut pauses =
@@ -27,7 +27,7 @@ fn pause(demo: &str, settings: &str, words: &str) -> DemoRun {
     run
 }
 
-fn svg(run: &DemoRun, milliseconds_later: u64) -> String {
+pub(super) fn svg(run: &DemoRun, milliseconds_later: u64) -> String {
     let mut html = Html::new();
     run.static_picture(
         Arrangement::Wide,
@@ -38,7 +38,7 @@ fn svg(run: &DemoRun, milliseconds_later: u64) -> String {
 }
 
 /// Returns the drawing's visible labels, separated by `|`.
-fn labels(run: &DemoRun) -> String {
+pub(super) fn labels(run: &DemoRun) -> String {
     let svg = svg(run, 0);
     let texts = svg.split("<text").skip(1).filter_map(|rest| rest.split(['>', '<']).nth(1));
     format!("|{}|", texts.collect::<Vec<_>>().join("|"))
@@ -52,7 +52,7 @@ fn hollow_entries(run: &DemoRun) -> usize {
 }
 
 /// The colors of the outlines around cells.
-fn outlines(run: &DemoRun) -> Vec<String> {
+pub(super) fn outlines(run: &DemoRun) -> Vec<String> {
     let picture = svg(run, 0);
     picture
         .split("<rect class=\"group c-")
@@ -75,12 +75,9 @@ fn the_last_frame_of_an_election_keeps_its_cause() {
     assert_endings(
         "raft-election",
         &[
-            ("leader-crash;seed=7", "leader; term 2 votes; 4 of 5|S5 wins"),
-            ("split-vote", "term 4 votes|for S1|for S2|for S3|for S4|for S5|1 of 5|split vote"),
-            (
-                "partition",
-                "S3, S4 deleted x=2; saw term 2,|stepped down; 5 of 5|store the entry|x=3 committed",
-            ),
+            ("leader-crash;seed=7", "leader; term 2 votes; 4 of 5: majority"),
+            ("split-vote", "term 4 votes; 1 each; ran out together"),
+            ("partition", "S3, S4 deleted x=2; 5 of 5|store the entry|x=3 committed"),
             ("figure-8", "S2, S3 deleted x=2; term 3"),
             ("figure-8;commit-rule=false", "commit missing"),
         ],
@@ -159,36 +156,19 @@ fn a_write_commits_without_the_slow_and_the_crashed_server() {
 }
 
 #[test]
-fn a_split_vote_follows_the_requests_of_one_candidate() {
-    let picture = svg(&pause("raft-election", "split-vote", "follows one candidate"), 0);
-    assert_eq!(picture.matches("<g class=\"message\"").count(), 4);
-}
-
-#[test]
-fn each_vote_names_its_candidate() {
-    let traveling = labels(&pause("raft-election", "election", "S5 timed out"));
-    assert!(traveling.contains("|for S3|for S3|for S3|for S3|for S5|2 of 5|S3 needs 3|"), "{traveling}");
-    let won = labels(&pause("raft-election", "election", "3 of 5 votes"));
-    assert!(won.contains("|3 of 5|S3 wins|"), "{won}");
-}
-
-#[test]
 fn a_vote_is_dashed_exactly_while_it_is_on_its_wire() {
     for (settings, words) in [("old-log;seed=2", "and it wins"), ("leader-crash;seed=11", "on its way")] {
         let run = pause("raft-election", settings, words);
         let picture = svg(&run, 0);
         let dashed = picture.split("<rect class=\"hollow dashed").skip(1);
-        let pending = dashed.filter(|rest| rest.split("</text>").next().unwrap().contains(">for S")).count();
+        let pending = dashed
+            .filter(|rest| {
+                rest.split("</text>").next().unwrap().trim_end_matches(char::is_numeric).ends_with('S')
+            })
+            .count();
         assert!(pending > 0, "{settings}");
         assert_eq!(picture.matches(BALLOT_PATH).count(), pending, "{settings}");
     }
-}
-
-#[test]
-fn a_follower_has_the_color_of_its_own_term_until_it_times_out() {
-    let picture = svg(&pause("raft-election", "leader-crash;seed=7", "has crashed"), 0);
-    assert_eq!(picture.matches("class=\"arc c-blue\"").count(), 4);
-    assert!(!picture.contains("c-gold"), "no server is in term 2");
 }
 
 #[test]
@@ -232,13 +212,6 @@ fn each_pause_of_a_search_shows_its_question_and_its_answer() {
 }
 
 #[test]
-fn an_election_has_no_overlap_to_show_if_every_log_has_the_write() {
-    let run = pause("raft-election", "leader-crash;seed=11", "has won");
-    assert_eq!(outlines(&run), ["gold"]);
-    assert!(!labels(&run).contains("in both"));
-}
-
-#[test]
 fn a_deleted_entry_is_dashed_only_if_it_was_never_committed() {
     let boxes = |settings, class: &str| svg(&pause("raft-election", settings, ""), 0).matches(class).count();
     let lost = "old-log;seed=2;up-to-date=false";
@@ -251,31 +224,11 @@ fn a_deleted_entry_is_dashed_only_if_it_was_never_committed() {
 }
 
 #[test]
-fn the_partitioned_leader_ends_with_the_wall_and_the_minority() {
-    let run = pause("raft-election", "partition;seed=21", "");
-    let text = labels(&run);
-    assert!(
-        text.contains("|minority|2 of 5|couldn’t|commit|majority|3 of 5|could|commit|")
-            && text.contains("|healed|partition|"),
-        "{text}"
-    );
-    assert!(run.describe().contains("The minority of the partition was S1, S2"), "{}", run.describe());
-}
-
-#[test]
-fn an_election_shows_why_it_began() {
-    let crash = labels(&pause("raft-election", "leader-crash;seed=11", ""));
-    assert!(crash.contains("|timed out first|") && crash.contains("|led, then crashed|"), "{crash}");
-    let split = labels(&pause("raft-election", "split-vote;seed=7", ""));
-    assert_eq!(split.matches("timed out together").count(), 5, "{split}");
-}
-
-#[test]
 fn a_vote_is_not_split_while_a_candidate_can_win() {
     let mut trial = Trial::new(registered("raft-election"), "", 0).unwrap();
     ["hurry:2", "hurry:3", "hurry:4"].into_iter().for_each(|action| trial.act(action));
     let text = labels(trial.player.run());
-    assert!(text.contains("|tied so far") && !text.contains("split"), "{text}");
+    assert!(text.contains("|1 each") && !text.contains("split"), "{text}");
 }
 
 #[test]
@@ -314,22 +267,20 @@ fn a_won_election_beside_the_logs_does_not_look_like_a_commit() {
 }
 
 #[test]
-fn the_log_demo_shows_a_past_election_without_emphasis_and_only_until_a_write() {
-    let mut run = registered("raft-log").open(&parse_settings("scenario=majority;seed=26")).unwrap();
-    assert!(run.intervene(run.now(), Intervention::Cut(NodeId(0), NodeId(2))));
-    assert!(labels(&run).contains("|S1 won|") && outlines(&run).is_empty(), "{}", labels(&run));
-
-    let written = labels(&pause("raft-log", "majority;seed=26", "appends the write"));
-    assert!(!written.contains("votes"), "{written}");
+fn the_log_demo_counts_an_open_election_without_a_column_of_votes() {
+    let mut trial = Trial::new(registered("raft-log"), "", 0).unwrap();
+    ["crash:1", "hurry:2"].into_iter().for_each(|action| trial.act(action));
+    let text = labels(trial.player.run());
+    assert!(text.contains("|1 of 5|votes for S2|") && !text.contains("|for S2|"), "{text}");
 }
 
 #[test]
-fn only_the_latest_leader_keeps_a_crown_after_a_crash() {
+fn a_crashed_leader_loses_its_crown() {
     let mut run = pause("raft-election", "old-log;seed=2", "");
     let crowns = |run: &DemoRun| svg(run, 0).matches("M3 19L1.5 6.5").count();
     assert_eq!(crowns(&run), 1);
     assert!(run.intervene(run.now(), Intervention::Crash(NodeId(1))));
-    assert_eq!(crowns(&run), 1);
+    assert_eq!(crowns(&run), 0);
 }
 
 #[test]
@@ -392,34 +343,9 @@ fn an_overwritten_entry_is_marked_from_that_step_on() {
 }
 
 #[test]
-fn election_timers_count_down_between_steps() {
-    let run = registered("raft-election").open(&parse_settings("scenario=split-vote")).unwrap();
-    assert_eq!(svg(&run, 0).matches("stroke-dasharray=\"1000 1000\"").count(), 5);
-    assert_eq!(svg(&run, 30).matches("stroke-dasharray=\"800 1000\"").count(), 5);
-}
-
-#[test]
-fn the_showcase_counts_down_after_the_crash() {
-    let settings = parse_settings("seed=7;showcase=true;scenario=leader-crash");
-    let mut player = Player::new(registered("raft-election"), "f", settings, None).unwrap();
-    let countdowns = |player: &Player| -> Vec<u64> {
-        let picture = player.region("picture").into_string();
-        picture.split(">waits ").skip(1).map(|it| it.split(' ').next().unwrap().parse().unwrap()).collect()
-    };
-    assert_eq!(countdowns(&player), []);
-    player.handle("suggested", "");
-    let [earlier, later] = [(); 2].map(|()| {
-        player.advance(1_000_000);
-        countdowns(&player)
-    });
-    assert_eq!([earlier.len(), later.len()], [4, 4]);
-    assert!(earlier.iter().zip(&later).all(|(a, b)| a > b), "{earlier:?} {later:?}");
-}
-
-#[test]
 fn a_leader_that_steps_down_is_marked() {
     let text = labels(&pause("raft-election", "rejoin;seed=3", "steps down"));
-    assert!(text.replace('|', " ").contains("stepped down"), "{text}");
+    assert!(text.contains(", steps down|"), "{text}");
 }
 
 #[test]
@@ -435,7 +361,7 @@ fn an_old_entry_on_a_majority_is_counted_but_not_committed() {
 fn a_partitioned_candidate_does_not_hide_a_healthy_leader() {
     let text = labels(&pause("raft-election", "rejoin;seed=2", "one election after another"));
     assert!(
-        text.contains("|leader|") && text.contains("|x=1 committed|") && text.contains("|1 of 5|S1 needs 3|"),
+        text.contains("|leader|") && text.contains(": x=1 committed|") && text.contains("|candidate|"),
         "{text}"
     );
 }
@@ -518,7 +444,7 @@ fn the_joint_run_pauses_with_both_majorities() {
     assert!(text.contains("|uses both|"), "{text}");
 }
 
-fn problems(run: &DemoRun, context: &str) -> Vec<String> {
+pub(super) fn problems(run: &DemoRun, context: &str) -> Vec<String> {
     let found = run.scene_problems(run.now().time()).into_iter();
     found.map(|problem| format!("{context}, step {}: {problem}", run.position())).collect()
 }
