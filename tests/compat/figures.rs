@@ -14,6 +14,26 @@ const RUN_FIELDS: [&str; 6] = ["seed", "v", "fp", "at", "t", "do"];
 /// The longest chain of forwarded anchors that is not considered a loop.
 const FORWARDS_MAX: usize = 4;
 
+/// The lessons that the book has replaced, each with the one that now teaches the same thing in its place. Share links name their
+/// scenario, and so still play the old one.
+const REPLACED: &[(&str, &str)] = &[
+    (
+        "raft-election ask=after-the-crash scenario=leader-crash",
+        "raft-election ask=first-to-notice scenario=who-notices",
+    ),
+    (
+        "raft-election ask=equal-timeouts scenario=split-vote",
+        "raft-election ask=when-elected scenario=equal-timers",
+    ),
+    ("raft-election ask=which-write scenario=partition", "raft-log ask=whose-write scenario=two-clients"),
+    ("raft-log ask=enough-copies scenario=majority", "raft-log ask=when-ok scenario=commit"),
+    ("raft-log scenario=majority", "raft-log scenario=commit"),
+    (
+        "raft-election ask=after-the-crash showcase=true scenario=leader-crash",
+        "raft-election ask=five-writes showcase=true scenario=hello",
+    ),
+];
+
 /// The value of an attribute of the tag that `html` starts with.
 fn attribute<'a>(html: &'a str, name: &str) -> Option<&'a str> {
     let (tag, _) = html.split_once('>')?;
@@ -49,8 +69,14 @@ fn element(url: &Url) -> Option<&'static str> {
     Some(&page[page[..id].rfind('<')?..])
 }
 
-/// Skips the empty elements that precede a figure, and carry its labels and its former id.
+/// Skips the empty elements that precede a figure, and carry its labels and its former id. An `<a id>` stands in for a figure
+/// in the paragraph that introduces the next one.
 fn skip_anchors(mut html: &str) -> &str {
+    if html.starts_with("<a id=")
+        && let Some((_, rest)) = html.split_once("</p>")
+    {
+        html = rest.trim_start();
+    }
     while html.starts_with("<span id=")
         && let Some((_, rest)) = html.split_once('>')
         && let Some(rest) = rest.strip_prefix("</span>")
@@ -80,7 +106,7 @@ fn every_released_anchor_of_a_figure_leads_to_the_same_lesson() {
         let (target, released) = line.split_once(' ').unwrap();
         let current = lesson_at(Url::parse(&format!("https://example.org/{target}")).unwrap());
         let current = current.as_deref().unwrap_or("no figure");
-        if current != released {
+        if current != released && !REPLACED.contains(&(released, current)) {
             changed.push(format!("{target} led to `{released}`, and now leads to `{current}`"));
         }
     }

@@ -153,3 +153,19 @@ test("a share link carries its figure's label, and opens its run there after the
   await page.goto(`http://localhost/${LESSON}${link.replace("fig-vote", "fig-gone")}`);
   await notice.waitFor();
 });
+
+for (const [id, settings, page, figure, words] of [
+  ["raft-election-2", "seed=21;scenario=partition", LESSON, "raft-election", "Which write survives?"],
+  ["raft-log", "seed=26;scenario=majority", LESSON, "raft-log", "When does the leader acknowledge it?"],
+  ["raft-log-2", "seed=1;scenario=figure-7", "deeper/raft-edge-cases/index.html", "raft-log-2", "What happens to those entries?"],
+]) {
+  test(`a link to the former figure ${id} still plays its run`, async (context) => {
+    const tab = await browser.newPage();
+    context.after(() => tab.close());
+    await tab.route("**/*", (route) => route.fulfill({ path: join(dist, new URL(route.request().url()).pathname) }));
+    await tab.goto(`http://localhost/${LESSON}#demo:${id}:${settings}`);
+
+    await tab.waitForURL(({ pathname }) => pathname === `/${page}`);
+    await tab.locator(`#${figure}[data-live] .question`, { hasText: words }).first().waitFor({ state: "attached" });
+  });
+}
