@@ -77,6 +77,12 @@ fn skip_anchors(mut html: &str) -> &str {
     {
         html = rest.trim_start();
     }
+    // A page's first figure brings the style sheet of the demos.
+    if html.starts_with("<link ")
+        && let Some((_, rest)) = html.split_once('>')
+    {
+        html = rest.trim_start();
+    }
     while html.starts_with("<span id=")
         && let Some((_, rest)) = html.split_once('>')
         && let Some(rest) = rest.strip_prefix("</span>")

@@ -179,7 +179,7 @@ fn the_commit_lesson_ends_with_ok_before_the_slow_server_has_the_entry() {
 fn a_client_that_remembers_the_leader_skips_the_crashed_server() {
     for (remembers, expected) in [(true, NodeId(0)), (false, NodeId(1))] {
         // The first write waits for the slow server, so that Ann times out and tries S2 before S1 answers.
-        let mut run = pause("raft-log", &format!("commit;retry=300;remember-leader={remembers}"), "");
+        let mut run = pause("raft-log", &format!("commit;retry=200;remember-leader={remembers}"), "");
         let write = Intervention::Request(NodeId::client(0), WRITE);
         assert!(run.intervene(run.now(), Intervention::Crash(NodeId(1))) && run.intervene(run.now(), write));
         while !labels(&run).contains("|Ann: x=3|OK|") {
