@@ -4,7 +4,7 @@ use std::cell::Cell;
 
 use crate::lesson::Showcase;
 use crate::run::DemoRun;
-use crate::scene::{Arrangement, Cut, DrawContext, EventLog, Layout, Scene, ViewState};
+use crate::scene::{Arrangement, Color, Cut, DrawContext, EventLog, Layout, Scene, ViewState};
 use crate::sim::{CommandId, NodeId, Record};
 use crate::time::SimTime;
 use crate::view::geometry::Point;
@@ -166,6 +166,11 @@ impl<'a> Picture<'a> {
     pub(crate) fn selection_caption(&self) -> Option<String> {
         self.state.selected_token?;
         self.at_last_step().scene(Arrangement::Wide).0.selection_caption()
+    }
+
+    /// The phrases of a guided run's narration that name an object in the scene, each with that object's color.
+    pub(crate) fn colored_words(&self) -> Vec<(String, Color)> {
+        self.at_last_step().scene(Arrangement::Wide).0.into_colored_words()
     }
 
     /// The request that a drag between two points sends, and its node, if the scene has [areas](crate::scene::drawing::Drawing::drag_area)

@@ -183,6 +183,10 @@ impl Nodes for DemoRun {
     fn has_manual_elections(&self) -> bool {
         self.cluster().manual_elections().is_some()
     }
+
+    fn scenario(&self) -> (&'static str, usize) {
+        (DemoRun::scenario(self), self.opening())
+    }
 }
 
 impl DemoRun {

@@ -20,6 +20,10 @@ pub(crate) trait Nodes {
     fn has_manual_elections(&self) -> bool {
         false
     }
+    /// The ID of the run's scenario, and the position at which it opens.
+    fn scenario(&self) -> (&'static str, usize) {
+        ("", 0)
+    }
 }
 
 impl std::fmt::Debug for dyn Nodes + '_ {

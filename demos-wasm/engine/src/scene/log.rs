@@ -94,6 +94,25 @@ impl<'a> EventLog<'a> {
         self.episode
     }
 
+    /// The ID of the scenario that the run started from, even after the reader has taken over.
+    pub fn scenario(&self) -> &'static str {
+        self.nodes.scenario().0
+    }
+
+    /// The number of steps before the scenario's opening, which readers don't see played.
+    pub fn opening(&self) -> usize {
+        self.nodes.scenario().1
+    }
+
+    /// The number of notes that a guided run has reached since its opening: 0 at the question, and 1 from the first pause
+    /// until the second. `None` in free play, missions, examples and saved runs.
+    pub fn lesson_step(&self) -> Option<usize> {
+        if !self.is_guided || self.view.is_recorded {
+            return None;
+        }
+        Some(self.records.iter().skip(self.opening()).filter(|record| record.note.is_some()).count())
+    }
+
     /// Whether a run with `elections = "manual"` is being drawn. Not a stable interface.
     #[doc(hidden)]
     pub fn shows_manual_elections(&self) -> bool {

@@ -88,6 +88,11 @@ impl Scene {
         self.drawing.selection_caption.clone()
     }
 
+    /// The phrases of the narration that have the color of an object in the scene.
+    pub(crate) fn into_colored_words(self) -> Vec<(String, Color)> {
+        self.drawing.colored_words
+    }
+
     /// Describes the scene as text for screen readers.
     pub(crate) fn describe(&self, context: &DrawContext<'_>) -> String {
         let mut sentences = Vec::new();

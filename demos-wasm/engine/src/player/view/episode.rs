@@ -1,7 +1,7 @@
 //! The episode panel of free play and missions.
 
 use super::View;
-use super::narration::with_actors;
+use super::colored::with_actors;
 use crate::names::{capital, first_sentence};
 use crate::player::script::example::Step;
 use crate::player::session::Phase;

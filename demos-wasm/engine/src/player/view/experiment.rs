@@ -1,9 +1,9 @@
 //! A suggestion that names settings: its controls, and the difference that they made.
 
 use super::View;
+use super::colored::with_actors;
 use super::controls::{button, labeled_field};
 use super::lesson;
-use super::narration::with_actors;
 use crate::player::input::command::Open;
 use crate::player::session::Suggestion;
 use crate::put;

@@ -91,13 +91,24 @@ fn mark_buttons(items: &[&str], chosen: Option<usize>, html: &mut Html) {
 }
 
 pub(crate) fn verdict(is_right: bool, lead: &str, because: &str, html: &mut Html) {
+    start_verdict(is_right, lead, html);
+    put!(html, "{}</p>", because);
+}
+
+fn start_verdict(is_right: bool, lead: &str, html: &mut Html) {
     let class = if is_right { "is-right" } else { "is-wrong" };
-    put!(html, "<p class=\"verdict {}\"><strong>{}</strong> {}</p>", class, lead, because);
+    put!(html, "<p class=\"verdict {}\"><strong>{}</strong> ", class, lead);
 }
 
 /// Writes the verdict on a prediction.
 pub(crate) fn judgment(is_right: bool, because: &str, html: &mut Html) {
-    verdict(is_right, if is_right { "Correct." } else { "Not quite." }, because, html);
+    start_judgment(is_right, html);
+    put!(html, "{}</p>", because);
+}
+
+/// Opens the paragraph of the verdict on a prediction. The caller adds the reason, and closes it.
+pub(crate) fn start_judgment(is_right: bool, html: &mut Html) {
+    start_verdict(is_right, if is_right { "Correct." } else { "Not quite." }, html);
 }
 
 pub(crate) fn suggestion(text: &str, html: &mut Html) {

@@ -2,6 +2,7 @@
 
 mod activity;
 mod bar;
+mod colored;
 mod comparison;
 pub(super) mod controls;
 mod episode;

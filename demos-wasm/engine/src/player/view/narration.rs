@@ -1,6 +1,7 @@
 //! The narration and the notices.
 
 use super::View;
+use super::colored::with_actors;
 use super::controls::{button, value_label};
 use super::{activity, lesson};
 use crate::explore::Phase as SearchPhase;
@@ -54,40 +55,6 @@ pub(crate) fn paragraph(view: &View<'_>, class: &str, text: &str, html: &mut Htm
     put!(html, "<p class=\"{}\">", class);
     with_actors(view, text, html);
     put!(html, "</p>");
-}
-
-/// Writes text with each actor's name in that actor's color. Names match whole words, and the longest match wins.
-pub(super) fn with_actors(view: &View<'_>, text: &str, html: &mut Html) {
-    // Replace node IDs such as `S1` first, because the search below is for display names.
-    let text = view.names.put(text.to_owned());
-    let mut actors = Vec::new();
-    for &(id, color) in view.figure.colors() {
-        let name = view.names.of(id);
-        actors.extend([(capital(name.clone()), color), (name, color)]);
-    }
-
-    // `text[..written]` is already in the HTML.
-    let mut written = 0;
-    for (start, _) in text.char_indices() {
-        if start < written || text[..start].ends_with(is_word_character) {
-            continue;
-        }
-
-        let matching = actors.iter().filter(|(name, _)| starts_with_word(&text[start..], name));
-        if let Some((name, color)) = matching.max_by_key(|(name, _)| name.len()) {
-            put!(html, "{}<span class=\"actor {}\">{}</span>", text[written..start], color.class(), name);
-            written = start + name.len();
-        }
-    }
-    put!(html, "{}", text[written..]);
-}
-
-fn starts_with_word(text: &str, word: &str) -> bool {
-    text.strip_prefix(word).is_some_and(|rest| !rest.starts_with(is_word_character))
-}
-
-fn is_word_character(character: char) -> bool {
-    character.is_ascii_alphanumeric()
 }
 
 /// Describes the step that the `step` command led to, or else the one in focus. Its note takes the place of its sentence in a

@@ -14,6 +14,7 @@
 //! | Or all nodes at once, as [peers](Drawing::peers) | Their positions and links, for up to 64 nodes |
 //! | A [chart](Drawing::chart) | Its axes and current values |
 //! | [Labels](Drawing::label), [lines](Drawing::connect), and [outlines](Drawing::enclose) for [`Anchor`]s | Places and paths that avoid everything else |
+//! | The object that a step [emphasizes](Drawing::emphasize) | A ring, and the same color for its words in the narration |
 //!
 //! ```
 //! use demos_engine::prelude::*;
@@ -125,6 +126,8 @@ pub struct Drawing {
     drag_areas: Vec<DragArea>,
     selection_hint: Option<&'static str>,
     pub(super) selection_caption: Option<String>,
+    /// The phrases of a guided run's narration that have the color of the object that they name.
+    pub(super) colored_words: Vec<(String, Color)>,
     actors: Vec<Actor>,
     wires: Vec<Wire>,
     walls: Vec<[Point; 2]>,
@@ -165,6 +168,7 @@ impl Drawing {
             drag_areas: Vec::new(),
             selection_hint: None,
             selection_caption: None,
+            colored_words: Vec::new(),
             actors: Vec::new(),
             wires: Vec::new(),
             walls: Vec::new(),

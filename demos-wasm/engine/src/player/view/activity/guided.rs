@@ -9,7 +9,7 @@ use crate::player::input::command::Open;
 use crate::player::session::{Phase, Suggestion, SuggestionKind};
 use crate::player::view::bar::Bar;
 use crate::player::view::controls::{Button, value_label};
-use crate::player::view::{Ending, View, experiment, lesson, narration};
+use crate::player::view::{Ending, View, colored, experiment, lesson, narration};
 use crate::put;
 use crate::run::Evidence;
 use crate::view::{Html, Overlay, Pennant};
@@ -37,7 +37,9 @@ pub(super) fn prompt(view: &View<'_>, html: &mut Html) {
     }
 
     let text = view.session.authors_question().or(question.map(|question| question.text));
-    put!(html, "</p><p class=\"question\">{}</p>", text.unwrap_or("What will happen?"));
+    put!(html, "</p><p class=\"question\">");
+    colored::with_emphasis(view, text.unwrap_or("What will happen?"), html);
+    put!(html, "</p>");
     if let Some(Choices::Server { hint, .. }) = choices
         && view.is_choosing()
     {
@@ -160,7 +162,9 @@ fn write_outcome(view: &View<'_>, html: &mut Html) {
     }
     if let Some(judgment) = verdict {
         // `right` is the correct choice, if the run has one.
-        lesson::judgment(judgment.right == view.session.prediction(), &judgment.because, html);
+        lesson::start_judgment(judgment.right == view.session.prediction(), html);
+        colored::with_emphasis(view, &judgment.because, html);
+        put!(html, "</p>");
     }
 }
 

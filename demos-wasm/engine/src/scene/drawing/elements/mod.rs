@@ -11,10 +11,12 @@
 //! 7. `lanes` gives each node a time axis.
 //! 8. `chart` plots values.
 //! 9. `controls` has buttons, switches, and text boxes.
+//! 10. `emphasis` links an object to its words in the narration.
 
 pub(super) mod actor;
 pub(super) mod chart;
 pub(super) mod controls;
+pub(super) mod emphasis;
 pub(super) mod icon;
 pub(super) mod lanes;
 pub(super) mod line;
