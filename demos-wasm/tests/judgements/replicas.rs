@@ -7,6 +7,21 @@ fn milk(run: &DemoRun) -> Choice {
     first_if(cell(run, "S1", "merged").contains("milk"))
 }
 
+fn two_writes(run: &DemoRun) -> Choice {
+    match cell(run, "S1", "versions").as_str() {
+        "1" => Choice::Answer(if cell(run, "S1", "merged").contains("milk") { 2 } else { 0 }),
+        _ => Choice::Answer(1),
+    }
+}
+
+fn address(run: &DemoRun) -> Choice {
+    match cell(run, "S1", "reads").as_str() {
+        "12 Old Street" => Choice::Answer(0),
+        "7 New Road" => Choice::Answer(1),
+        _ => Choice::Answer(2),
+    }
+}
+
 fn after_duplicates(run: &DemoRun) -> Choice {
     let is_wrong = is_broken(run, "Every update counts once");
     Choice::Answer(if all(run, "reads").len() > 1 { 2 } else { usize::from(is_wrong) })
@@ -53,10 +68,8 @@ pub(super) const TRUTHS: &[Truth] = &[
     ("version-vectors", "after-the-merge", |run| {
         Choice::Answer(cell(run, "S2", "versions").parse::<usize>().expect("it is a number").clamp(1, 3) - 1)
     }),
-    ("version-vectors", "two-writes", |run| match cell(run, "S1", "versions").as_str() {
-        "1" => Choice::Answer(if cell(run, "S1", "merged").contains("milk") { 2 } else { 0 }),
-        _ => Choice::Answer(1),
-    }),
+    ("version-vectors", "two-writes", two_writes),
+    ("version-vectors", "what-is-kept", two_writes),
     ("version-vectors", "is-the-milk-there", milk),
     ("version-vectors", "is-the-milk-back", milk),
     ("version-vectors", "lost-cookie", milk),
@@ -74,10 +87,18 @@ pub(super) const TRUTHS: &[Truth] = &[
     ("crdt", "twice", after_duplicates),
     ("crdt", "count-once", after_duplicates),
     ("crdt", "added-and-removed", |run| first_if(cell(run, "S1", "reads").contains("milk"))),
-    ("crdt", "fast-clock", |run| match cell(run, "S1", "reads").as_str() {
-        "12 Old Street" => Choice::Answer(0),
-        "7 New Road" => Choice::Answer(1),
-        _ => Choice::Answer(2),
+    ("crdt", "fast-clock", address),
+    ("crdt", "which-address", address),
+    ("crdt", "how-many-likes", |run| {
+        let likes = cell(run, "S2", "reads");
+        Choice::Answer(
+            ["5 likes", "7 likes", "11 likes"].iter().position(|it| *it == likes).expect("an answer"),
+        )
+    }),
+    ("crdt", "what-remains", |run| {
+        Choice::Answer(
+            ["book", "milk"].iter().filter(|item| cell(run, "S1", "reads").contains(**item)).count(),
+        )
     }),
     ("crdt", "how-much-is-sent", |run| first_if(arrived(run, "sync").next().is_some())),
     ("crdt-text", "same-position", |run| {

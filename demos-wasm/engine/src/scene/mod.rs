@@ -3,6 +3,7 @@
 //! A [`Scene`] is a drawing: a picture of nodes, their data, and their messages, with a wide and a narrow arrangement.
 //! Start with [`drawing`], which has an example.
 
+mod absence;
 mod arrangement;
 mod chart;
 mod color;
@@ -18,6 +19,8 @@ mod text;
 mod view_state;
 
 pub use crate::sim::{Fact, Logged};
+#[doc(hidden)]
+pub use absence::Absence;
 pub use arrangement::Arrangement;
 pub use chart::Chart;
 pub use color::Color;

@@ -111,7 +111,7 @@ impl Demo for Crdt {
         "more", "less", "add-a", "add-b", "add-c", "remove-a", "remove-b", "remove-c", "write-a", "write-b",
         "write-c",
     ];
-    const SUPERSEDED_RUNS: &'static [&'static str] = &["duplicates"];
+    const SUPERSEDED_RUNS: &'static [&'static str] = &["duplicates", "add-and-remove", "skewed-clock"];
     const PACE: Pace = Pace::NORMAL.with_flight_time(1_100).with_speedup_after(2_200);
     const CARDS: bool = true;
     const CONTENTS_HEADING: &'static str = "The value and the internal state of each replica";
@@ -226,18 +226,9 @@ impl Demo for Crdt {
         ghost::liveness(&self.config)
     }
 
-    /// Logs the request of each write, so that the scene can compare its timestamp with the true time.
-    fn facts(
-        &self,
-        _: &World<Replica>,
-        ghost: &GhostState,
-        _: Action,
-        change: &Change<Replica>,
-    ) -> Vec<Fact> {
-        match (change.command, ghost.records().last()) {
-            (Some(Update::Write(_)), Some(write)) => vec![Fact::event(write.dot.replica, write.request)],
-            _ => Vec::new(),
-        }
+    /// Logs the step of each card, so that the scene can tell which cards were made offline.
+    fn facts(&self, _: &World<Replica>, ghost: &GhostState, _: Action, _: &Change<Replica>) -> Vec<Fact> {
+        Vec::from_iter(ghost.history.created.map(|serial| Fact::event(NodeId(0), serial)))
     }
 
     fn observe(ghost: &mut GhostState, world: &World<Replica>, action: Action, change: &Change<Replica>) {

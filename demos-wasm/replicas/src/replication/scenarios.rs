@@ -133,7 +133,7 @@ const LEADER_DIES: ScenarioOf<Replication> = Scenario {
             when: |now| is_acknowledged(now, ANN) && has_copied(now),
             act: |_| vec![BEN_ORDERS],
             say: |_| {
-                "Order 1 is acknowledged and stored on all three replicas. Now Ben places order 2, a book."
+                "Order 1 is on all three replicas, and its green check marks the acknowledgment. Now Ben places order 2, a book."
                     .to_owned()
             },
         },

@@ -86,14 +86,15 @@ struct Frame<'a> {
     now: u64,
     areas: &'a [Area],
     strokes: &'a [Stroke],
+    marked_offline: &'a [NodeId],
     bounds: Rect,
     found: Vec<(String, &'static str)>,
 }
 
 impl<'a> Frame<'a> {
     fn new(run: &'a DemoRun, cursor: SimTime, geometry: &'a Geometry, bounds: Rect) -> Self {
-        let Geometry { areas, strokes, .. } = geometry;
-        Self { run, now: cursor.tick().0, areas, strokes, bounds, found: Vec::new() }
+        let Geometry { areas, strokes, marked_offline, .. } = geometry;
+        Self { run, now: cursor.tick().0, areas, strokes, marked_offline, bounds, found: Vec::new() }
     }
 
     fn check(mut self) -> Vec<(String, &'static str)> {

@@ -112,11 +112,15 @@ impl Frame<'_> {
     /// Checks that a wall stands between any two actors that can't reach each other, even through other actors. The
     /// wall must cross the straight line between them, or the only wire that one of them uses.
     fn check_separation(&mut self, boundaries: &[Segment]) {
+        for node in self.marked_offline.iter().filter(|node| !self.run.links().is_isolated(**node)) {
+            self.report(format!("{node} looks offline, but has a link that works"), HELP);
+        }
         if !self.has_cut() {
             return;
         }
 
-        let actors = self.actors();
+        let mut actors = self.actors();
+        actors.retain(|(node, _)| !self.marked_offline.contains(node));
         for (index, &(a, from)) in actors.iter().enumerate() {
             // Find the actors that `a` is connected to, by links that work in either direction.
             let mut reached = vec![a];

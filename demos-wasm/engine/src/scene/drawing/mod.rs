@@ -104,6 +104,10 @@ enum Backdrop {
     /// The path data of the area under a chart's line.
     Area(String, Color),
     Line(Line),
+    /// A tinted strip without a border.
+    Band(Rect, Color),
+    /// Pale stripes without a background.
+    Stripes(Rect),
     /// A scrolling area, and the position of the origin of its contents.
     Scroll(Rect, Point),
 }
@@ -131,6 +135,8 @@ pub struct Drawing {
     actors: Vec<Actor>,
     wires: Vec<Wire>,
     walls: Vec<[Point; 2]>,
+    /// The isolated nodes that need no wall, because the scene marks them itself.
+    marked_offline: Vec<NodeId>,
     messages: Vec<Message>,
     tokens: Vec<Placed>,
     backdrops: Vec<Backdrop>,
@@ -172,6 +178,7 @@ impl Drawing {
             actors: Vec::new(),
             wires: Vec::new(),
             walls: Vec::new(),
+            marked_offline: Vec::new(),
             messages: Vec::new(),
             tokens: Vec::new(),
             backdrops: Vec::new(),
@@ -275,6 +282,22 @@ impl Drawing {
     /// that are cut; otherwise, the engine chooses the position.
     pub fn suggest_wall(&mut self, from: impl Into<Point>, to: impl Into<Point>) {
         self.walls.push([from.into(), to.into()]);
+    }
+
+    /// Declares that the scene itself shows that an isolated node is offline, so that it gets no wall. Not a stable interface.
+    #[doc(hidden)]
+    pub fn mark_offline(&mut self, node: NodeId) {
+        self.marked_offline.push(node);
+    }
+
+    /// Adds pale stripes behind the actors and tokens, for a stretch of a lane in which its node was out of reach.
+    pub fn stripes(&mut self, rect: Rect) {
+        self.backdrops.push(Backdrop::Stripes(rect));
+    }
+
+    /// Adds a tinted strip behind the actors and tokens, such as one that joins two things that are compared.
+    pub fn band(&mut self, rect: Rect, color: Color) {
+        self.backdrops.push(Backdrop::Band(rect, color));
     }
 
     /// Adds a line or an arrow that is not a link, such as a time axis.

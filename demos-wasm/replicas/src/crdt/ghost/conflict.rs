@@ -1,7 +1,7 @@
 //! Finds the conflict that a merge resolved: two concurrent updates that ask for different values.
 
 use super::meaning::Record;
-use crate::crdt::node::context::{Context, Dot};
+use crate::crdt::node::context::Context;
 use crate::crdt::node::kind::{DisabledRule, Kind, Replication, Rules, Update};
 use crate::crdt::node::payload::Value;
 use crate::crdt::node::words;
@@ -53,11 +53,6 @@ impl Conflict {
             }
         }
         None
-    }
-
-    /// The ID of the update that the merged value reflects.
-    pub(crate) fn winner(&self) -> Dot {
-        self.winner.dot
     }
 
     /// Whether the winner is still reflected in `result`, the value that all updates lead to.

@@ -6,6 +6,7 @@
 
 pub(super) mod conflict;
 pub(crate) mod counterexample;
+pub(super) mod history;
 pub(crate) mod meaning;
 pub(super) mod trace;
 
@@ -16,7 +17,8 @@ use super::node::payload::Payload;
 use super::node::{Config, Replica, Reply, words};
 use demos_engine::figure::{Invariant, Liveness};
 use demos_engine::sim::{Action, Change, MessageId, NodeId, World};
-use meaning::{Record, lost_writes, meaning};
+use history::History;
+use meaning::{Record, meaning};
 use trace::{Trace, Updates};
 
 /// Statistics about the messages sent.
@@ -48,26 +50,13 @@ pub(crate) struct GhostState {
     /// A description of the first update that wasn't inflationary.
     shrunk: Option<String>,
     pub(super) trace: Trace,
+    pub(super) history: History,
 }
 
 impl GhostState {
     /// All applied updates, in order.
     pub(crate) fn records(&self) -> &[Record] {
         &self.records
-    }
-
-    /// The writes that last-writer-wins has discarded across all replicas, each with whether it had observed the
-    /// winning write.
-    pub(crate) fn lost_writes(&self) -> impl Iterator<Item = (&Record, bool)> {
-        let mut seen = Context::default();
-        for record in &self.records {
-            seen.insert(record.dot);
-        }
-
-        lost_writes(&self.records, &seen).into_iter().filter_map(|lost| {
-            let record = self.records.iter().find(|record| record.dot == lost.lost)?;
-            Some((record, lost.was_later))
-        })
     }
 
     /// Returns statistics about the messages sent so far.
@@ -103,7 +92,8 @@ impl GhostState {
 
         let after = change.node.map_or(&seen_before, |id| &self.seen[id.index()]);
         let updates = Updates { records: &self.records, before: &seen_before, after };
-        self.trace.observe(world, action, change, &updates);
+        let is_duplicate = self.trace.observe(world, action, change, &updates);
+        self.history.observe(world, action, change, &updates, is_duplicate);
 
         // A failure discards buffered operations, and a wipe discards what the replica has seen.
         if let Action::Crash(id) | Action::PowerFailure(id) = action {

@@ -1,5 +1,4 @@
-//! The parts of a run's history that the scene shows but no replica stores: the latest merges, duplicate deliveries, and
-//! the messages that carry news.
+//! The latest merge, which the narration describes but no replica stores.
 
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
@@ -13,11 +12,6 @@ use crate::crdt::node::message::Message;
 use crate::crdt::node::payload::Payload;
 use demos_engine::sim::{Action, Change, Envelope, MessageId, NodeId, World};
 
-/// The number of messages with news to remember, which is more than a scene shows.
-const NEWS_MAX: usize = 128;
-/// The number of merges to remember, which is enough for five replicas to learn of each other's updates.
-const MERGES_MAX: usize = 20;
-
 /// All updates, and those that a replica had seen before and after its step.
 pub(super) struct Updates<'a> {
     pub(crate) records: &'a [Record],
@@ -25,68 +19,34 @@ pub(super) struct Updates<'a> {
     pub(crate) after: &'a Context,
 }
 
-/// How much a merge has to teach, from least to most.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Significance {
-    /// The replica only caught up.
-    Copy,
-    /// The merge combined concurrent updates.
-    Concurrent,
-    Conflict,
-    /// The result contradicts the type's specification.
-    Wrong,
-}
-
-/// The input that a replica merged into its state.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum Input {
-    /// A state or a delta from another replica.
-    State(NodeId, Payload),
-    /// An operation from another replica.
-    Operation(NodeId, Effect),
-    /// A local write that lost to the stored value.
-    LosingWrite(Effect),
-}
-
 /// One merge, with the state before and after it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Merge {
     pub(crate) replica: NodeId,
     pub(crate) before: Payload,
-    pub(crate) input: Input,
-    /// The message that delivered the input.
+    /// The message that caused the merge. `None` for a local write that lost to the stored value.
     pub(crate) cause: Option<MessageId>,
     pub(crate) after: Payload,
     /// Whether an identical copy of the message had already been delivered.
     pub(crate) is_duplicate: bool,
     /// The updates that the replica had seen afterward.
     pub(crate) seen: Context,
-    pub(crate) significance: Significance,
     pub(crate) conflict: Option<Conflict>,
 }
 
 impl Merge {
-    /// Creates a merge and rates its significance. For a message, the caller sets `cause` and `is_duplicate`.
-    fn new(replica: NodeId, [before, after]: [&Replica; 2], input: Input, updates: &Updates<'_>) -> Self {
+    /// Creates a merge and finds its conflict. For a message, the caller sets `cause` and `is_duplicate`.
+    fn new(replica: NodeId, [before, after]: [&Replica; 2], updates: &Updates<'_>) -> Self {
         let kind = after.config().rules.kind;
         let &Updates { records, before: known, after: seen } = updates;
 
         let is_correct = after.value() == meaning(kind, records, seen);
         let conflict = if is_correct { Conflict::find(records, [known, seen], &after.value()) } else { None };
-        let mut new_updates =
-            records.iter().filter(|record| seen.contains(record.dot) && !known.contains(record.dot));
-        // A new update is concurrent with a known one if its author hadn't seen everything that this replica had.
-        let significance = match conflict {
-            Some(_) => Significance::Conflict,
-            None if !is_correct => Significance::Wrong,
-            None if new_updates.any(|record| !record.past.includes(known)) => Significance::Concurrent,
-            None => Significance::Copy,
-        };
 
         let before = before.payload().clone();
         let after = after.payload().clone();
         let seen = seen.clone();
-        Self { replica, before, input, cause: None, after, is_duplicate: false, seen, significance, conflict }
+        Self { replica, before, cause: None, after, is_duplicate: false, seen, conflict }
     }
 }
 
@@ -94,14 +54,8 @@ impl Merge {
 pub(crate) struct Trace {
     /// The latest merge that changed a replica's state, discarded a write, or received a duplicate. A later update clears it.
     pub(crate) merge: Option<Arc<Merge>>,
-    /// The merges since the latest update, oldest first, without the duplicates that changed nothing.
-    pub(crate) merges: Vec<Arc<Merge>>,
-    /// The latest of those duplicates.
-    pub(crate) harmless_duplicate: Option<Arc<Merge>>,
     /// The messages in flight that have been duplicated, and their duplicates.
     copies: Vec<Twin>,
-    /// The latest messages that had something new for their receiver when they were sent.
-    news: Vec<MessageId>,
 }
 
 /// A message in flight that is one of several identical copies. `original` identifies the group of copies.
@@ -119,14 +73,15 @@ impl Hash for Trace {
 }
 
 impl Trace {
-    /// Updates the merges, the duplicates, and the messages with news. `world` is the state after the step.
+    /// Updates the merge and the duplicates, and returns whether the step delivered a message again. `world` is the state
+    /// after the step.
     pub(super) fn observe(
         &mut self,
         world: &World<Replica>,
         action: Action,
         change: &Change<Replica>,
         updates: &Updates<'_>,
-    ) {
+    ) -> bool {
         match (action, &change.envelope, &change.before) {
             (Action::Duplicate(id), ..) => {
                 for copy in &change.sent {
@@ -135,34 +90,16 @@ impl Trace {
             }
             (Action::Lose(id), ..) => self.copies.retain(|twin| twin.id != id),
             (Action::Deliver(_), Some(envelope), Some(before)) => {
-                self.note_delivery(world, envelope, before, updates)
+                let is_duplicate = self.take_twin(envelope.id);
+                self.note_delivery(world, envelope, before, updates, is_duplicate);
+                return is_duplicate;
             }
             (Action::Request(id, _), _, Some(before)) => {
                 self.note_update(id, before, &world.node(id).process, change, updates)
             }
             _ => {}
         }
-
-        for envelope in &change.sent {
-            if has_news(world, envelope) {
-                self.news.push(envelope.id);
-            }
-        }
-        self.news.drain(..self.news.len().saturating_sub(NEWS_MAX));
-    }
-
-    fn record(&mut self, merge: Merge) {
-        let merge = self.merge.insert(Arc::new(merge));
-        if !merge.is_duplicate || merge.before != merge.after {
-            self.merges.push(merge.clone());
-            self.merges.drain(..self.merges.len().saturating_sub(MERGES_MAX));
-        } else {
-            self.harmless_duplicate = Some(merge.clone());
-        }
-    }
-
-    pub(crate) fn is_news(&self, message: MessageId) -> bool {
-        self.news.contains(&message)
+        false
     }
 
     fn note_copy(&mut self, of: MessageId, id: MessageId) {
@@ -192,27 +129,23 @@ impl Trace {
         envelope: &Envelope<Message>,
         before: &Replica,
         updates: &Updates<'_>,
+        is_duplicate: bool,
     ) {
-        let is_duplicate = self.take_twin(envelope.id);
         let replica = envelope.to;
         let after = &world.node(replica).process;
 
-        let input = match &envelope.message {
-            Message::State(payload) | Message::Delta { delta: payload, .. } => {
-                Input::State(envelope.from, payload.clone())
-            }
-            Message::Operation(operation) => Input::Operation(operation.dot.replica, operation.body.clone()),
-            Message::Acknowledge(_) | Message::Applied(_) => return,
-        };
+        if matches!(envelope.message, Message::Acknowledge(_) | Message::Applied(_)) {
+            return;
+        }
 
         let has_changed = before.payload() != after.payload();
         if has_changed || is_duplicate || before.broadcast().log.applied != after.broadcast().log.applied {
-            let merge = Merge::new(replica, [before, after], input, updates);
-            self.record(Merge { cause: Some(envelope.id), is_duplicate, ..merge });
+            let merge = Merge::new(replica, [before, after], updates);
+            self.merge = Some(Arc::new(Merge { cause: Some(envelope.id), is_duplicate, ..merge }));
         }
     }
 
-    /// Forgets the merges if a local update changed the state. Otherwise, records a write that lost to the stored value.
+    /// Forgets the merge if a local update changed the state. Otherwise, records a write that lost to the stored value.
     fn note_update(
         &mut self,
         replica: NodeId,
@@ -223,8 +156,6 @@ impl Trace {
     ) {
         if before.payload() != after.payload() {
             self.merge = None;
-            self.merges.clear();
-            self.harmless_duplicate = None;
             return;
         }
 
@@ -232,10 +163,8 @@ impl Trace {
         let Some(update) = change.command else { return };
         let request = Request { update, clock: change.clock };
         let dot = Dot { replica, number: after.updates() };
-        if let Some(effect @ Effect::Raise(..)) =
-            before.config().rules.prepare(before.payload(), request, dot)
-        {
-            self.record(Merge::new(replica, [before, after], Input::LosingWrite(effect), updates));
+        if let Some(Effect::Raise(..)) = before.config().rules.prepare(before.payload(), request, dot) {
+            self.merge = Some(Arc::new(Merge::new(replica, [before, after], updates)));
         }
     }
 }

@@ -38,7 +38,7 @@ pub(crate) const NEUTRAL_WORDS: NeutralWords = &[
     ("devices", "replicas"),
 ];
 
-const ITEMS: [&str; 7] = ["milk", "bread", "eggs", "tea", "rice", "jam", "soap"];
+const ITEMS: [&str; 8] = ["milk", "bread", "eggs", "tea", "rice", "jam", "soap", "book"];
 const ADDRESSES: [&str; 3] = ["12 Old Street", "7 New Road", "3 Park Lane"];
 
 /// Returns the letter that represents an element in shared links, starting at `a` for element 1.

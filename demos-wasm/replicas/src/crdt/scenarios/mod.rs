@@ -1,5 +1,6 @@
 //! Guided runs about at-least-once delivery, conflict resolution, clock skew and message sizes.
 
+pub(super) mod lessons;
 pub(super) mod missions;
 
 use super::demo::Crdt;
@@ -16,7 +17,16 @@ use demos_engine::names::capital;
 use demos_engine::sim::{CommandId, Intervention, NodeId};
 
 /// All guided runs.
-pub(super) const ALL: &[ScenarioOf<Crdt>] = &[LIKES, ADD_AND_REMOVE, SKEWED_CLOCK, BYTES, DUPLICATES];
+pub(super) const ALL: &[ScenarioOf<Crdt>] = &[
+    LIKES,
+    ADD_AND_REMOVE,
+    SKEWED_CLOCK,
+    BYTES,
+    DUPLICATES,
+    lessons::LOST_WRITE,
+    lessons::LIKES_TWICE,
+    lessons::REPAIRED_CART,
+];
 
 /// Free play has the shortest gossip interval, so that an update leaves its device soon after the reader makes it.
 pub(super) const FREE_PLAY: ScenarioOf<Crdt> = Scenario {

@@ -1,4 +1,5 @@
-//! A device's clock, and the timestamps that are read from it. Both are a dial and a number of seconds.
+//! A device's running clock, and the timestamps that are read from it. They have different icons, because a timestamp
+//! never changes.
 
 use super::View;
 use crate::crdt::scenarios::FAST_SKEW;
@@ -8,60 +9,46 @@ use demos_engine::scene::duration;
 use demos_engine::sim::NodeId;
 use demos_engine::view::Html;
 
-/// Dials whose hand goes around in eight seconds, so that a skew of one second is visible.
-const DIALS: [Icon; 8] = [
-    Icon::stroked("clock", "M12 2a10 10 0 1 0 .01 0zM12 12V6"),
-    Icon::stroked("clock", "M12 2a10 10 0 1 0 .01 0zM12 12l4-4"),
-    Icon::stroked("clock", "M12 2a10 10 0 1 0 .01 0zM12 12h6"),
-    Icon::stroked("clock", "M12 2a10 10 0 1 0 .01 0zM12 12l4 4"),
-    Icon::stroked("clock", "M12 2a10 10 0 1 0 .01 0zM12 12v6"),
-    Icon::stroked("clock", "M12 2a10 10 0 1 0 .01 0zM12 12l-4 4"),
-    Icon::stroked("clock", "M12 2a10 10 0 1 0 .01 0zM12 12H6"),
-    Icon::stroked("clock", "M12 2a10 10 0 1 0 .01 0zM12 12L8 8"),
-];
+/// A rubber stamp.
+pub(super) const STAMP: Icon = Icon::filled(
+    "timestamp",
+    "M10 13c0-4-2.5-4.5-2.5-7.5a4.5 4.5 0 0 1 9 0c0 3-2.5 3.5-2.5 7.5h5a2 2 0 0 1 2 2v3H3v-3a2 2 0 0 1 2-2zM3 20h18v2.5H3z",
+);
 
-fn dial(milliseconds: u64) -> Token {
-    Token::icon(DIALS[usize::try_from(milliseconds / 1_000 % 8).unwrap_or(0)])
-}
-
-/// Formats a time in seconds, without the unit.
-pub(super) fn seconds(milliseconds: u64) -> String {
-    let whole = milliseconds / 1_000;
-    let fraction = milliseconds % 1_000;
-    match whole {
-        ..10 => format!("{whole}.{fraction:03}"),
-        10..100 => format!("{whole}.{:02}", fraction / 10),
-        _ => whole.to_string(),
+/// Formats a time in seconds, without the unit: in full, or rounded down to a tenth.
+pub(super) fn seconds(milliseconds: u64, is_exact: bool) -> String {
+    let (whole, fraction) = (milliseconds / 1_000, milliseconds % 1_000);
+    match fraction / 100 {
+        _ if is_exact => format!("{whole}.{fraction:03}"),
+        0 => whole.to_string(),
+        tenths => format!("{whole}.{tenths}"),
     }
 }
 
-/// A timestamp.
-pub(super) fn reading(milliseconds: u64) -> Token {
-    Token::row([dial(milliseconds).scaled(80), Token::text(format!("{} s", seconds(milliseconds))).bold()])
-}
-
-/// A device's running clock, which says whether it is fast or slow. With `has_controls`, it is a button that sets it
-/// fast, or corrects it.
-pub(super) fn running(drawing: &Drawing, moment: &View<'_>, id: NodeId, has_controls: bool) -> Token {
+/// How far a device's clock is off, such as “2 s fast”. `None` if it is correct.
+pub(super) fn error(moment: &View<'_>, id: NodeId) -> Option<String> {
     let (clock, now) = (moment.log.clock(id), moment.log.now());
     let direction = if clock > now { "fast" } else { "slow" };
-    let error = (clock != now).then(|| {
-        let full = Token::text(format!("{} {direction}", duration(clock.abs_diff(now)))).bold();
-        let fits = drawing.size_of(&full).0 <= drawing.pick(70, 46);
-        if fits { full } else { Token::text(direction).bold() }.color(Color::Red)
-    });
+    (clock != now).then(|| format!("{} {direction}", duration(clock.abs_diff(now))))
+}
 
-    // The width and the key are fixed, so that the digits change in place.
-    let time = Token::text(format!("{} s", seconds(clock))).bold().min_size(drawing.pick(58, 46), 0);
-    let offer = (has_controls && clock == now).then(|| Token::note(format!("add {} s", FAST_SKEW / 1_000)));
-    let lines = [time].into_iter().chain(error).chain(offer);
-    let parts = [dial(clock).scaled(drawing.pick(140, 95)), Token::column(lines).gap(0)];
-    let token = Token::row(parts).gap(3).color(drawing.color_of(id)).key(format!("clock {id}"));
-    if !has_controls {
-        return token;
-    }
+/// The warning that a device's clock is off, in at most `width` units.
+pub(super) fn warning(drawing: &Drawing, moment: &View<'_>, id: NodeId, width: i64) -> Option<Token> {
+    let error = error(moment, id)?;
+    let forms = [&error, error.rsplit(' ').next()?].map(|text| Token::note(text).bold().color(Color::Red));
+    super::fit(drawing, (width, i64::MAX), forms)
+}
 
-    let (skew, action) = match now.wrapping_sub(clock).cast_signed() {
+/// A device's running clock. Its width and its key are fixed, so that the digits change in place.
+pub(super) fn running(drawing: &Drawing, moment: &View<'_>, id: NodeId) -> Token {
+    let time = Token::text(format!("{} s", seconds(moment.log.clock(id), false))).bold();
+    let parts = [Token::icon(Icon::CLOCK).scaled(80), time.min_size(drawing.pick(40, 32), 0)];
+    Token::row(parts).gap(2).color(drawing.color_of(id)).key(format!("clock {id}"))
+}
+
+/// Makes `token` a button that sets a device's clock fast, or corrects it.
+pub(super) fn button(moment: &View<'_>, id: NodeId, token: Token) -> Token {
+    let (skew, action) = match moment.log.now().wrapping_sub(moment.log.clock(id)).cast_signed() {
         0 => (i64::from(FAST_SKEW), "Add time to"),
         correction => (correction, "Correct"),
     };
@@ -74,17 +61,5 @@ pub(super) fn running(drawing: &Drawing, moment: &View<'_>, id: NodeId, has_cont
         action,
         id
     );
-    let (width, height) = drawing.size_of(&token);
-    token.min_size(width + drawing.pick(12, 8), height.max(drawing.pick(50, 0))).with_element(button)
-}
-
-/// The error of a device's clock, if it has one. A type without timestamps shows this instead of the running clock.
-pub(super) fn skew(moment: &View<'_>, id: NodeId) -> Option<Token> {
-    let (clock, now) = (moment.log.clock(id), moment.log.now());
-    if clock == now {
-        return None;
-    }
-
-    let error = format!("{}{}", if clock > now { '+' } else { '−' }, duration(clock.abs_diff(now)));
-    Some(Token::row([Token::icon(Icon::CLOCK).scaled(60), Token::note(error)]).gap(1))
+    token.key(format!("clock {id}")).with_element(button)
 }

@@ -1,295 +1,248 @@
-//! Places the devices with their wires and controls. Lessons show what each device did in place of its buttons, so
-//! nothing moves when they appear.
+//! Draws the present: each device with its state on its screen, its name, its clock and its controls.
 
-use super::state::added;
-use super::{View, cart, clock, stored};
-use crate::crdt::ghost::meaning::Record;
-use crate::crdt::node::kind::{DisabledRule, Effect, Kind, Update};
+use super::state::{Contents, Entry, Surface, icon};
+use super::{Picture, clock, fit, units};
+use crate::crdt::node::kind::{Effect, Kind, Update};
+use crate::crdt::node::payload::Value;
 use crate::crdt::node::words;
-use crate::crdt::requests::ELEMENTS;
-use demos_engine::scene::drawing::{
-    Actor, Align, Color, Drawing, Icon, Part, Point, Rect, Side, Silhouette, Style, Token, Wire,
-};
+use crate::crdt::scenarios::FAST_SKEW;
+use demos_engine::scene::drawing::{Actor, Align, Color, Icon, Part, Point, Rect, Token};
 use demos_engine::sim::NodeId;
 
-/// The silhouettes of the laptop, the phone, the tablet, the desktop, and the watch.
-const SILHOUETTES: [Silhouette; 5] =
-    [Silhouette::Laptop, Silhouette::Phone, Silhouette::Tablet, Silhouette::Laptop, Silhouette::Tablet];
-const BUTTON_HEIGHT: i64 = 44;
+/// The width and height that a finger can hit.
+const TARGET: i64 = 44;
+/// The center of the names, switches and clocks in a wide picture.
+const SIDE_X: i64 = 828;
 
-/// The areas that the devices leave to the rest of the scene.
-pub(super) struct Areas {
-    /// The part of each device's screen that shows its state.
-    pub(super) screens: Vec<Rect>,
-    pub(super) worksheet: Rect,
-    pub(super) headline: Rect,
-}
+impl Picture<'_> {
+    /// Draws every device, with buttons for some of `updates`. A device's menu has all of them.
+    pub(super) fn devices(&mut self, updates: &[Update]) {
+        for id in self.moment.world.ids() {
+            let lane = self.layout.lane(id);
+            let actor =
+                Actor::new(id, lane.silhouette, lane.body.center()).size((lane.body.width, lane.body.height));
+            let screen = self.drawing.actor(actor.without_caption());
+            self.taken.push(lane.body);
 
-/// A device that an author has renamed is a plain screen.
-fn silhouette(moment: &View<'_>, id: NodeId) -> Silhouette {
-    if moment.names.is_renamed(id) { Silhouette::Tablet } else { SILHOUETTES[id.index()] }
-}
+            let has_controls = self.heading(id);
+            let area = if has_controls { self.buttons(id, screen, updates) } else { screen };
+            self.screen(id, area);
+        }
+        self.agreement();
+    }
 
-/// Whether there are few enough devices for screens that also hold buttons.
-pub(super) fn has_large_screens(moment: &View<'_>) -> bool {
-    moment.world.nodes().len() <= 3
-}
+    fn screen(&mut self, id: NodeId, area: Rect) {
+        let (renderer, present) = (self.renderer, self.history.present(id));
+        let mut rings = Vec::new();
+        if let Some(merge) = self.window.merge_on_screen(id).filter(|_| renderer.slot_count() > 1) {
+            for slot in 0..renderer.slot_count() {
+                let [before, after] = [&merge.before, &merge.after].map(|state| renderer.entry(state, slot));
+                let is_removed =
+                    matches!(&after, Entry::Elements(traces) if traces.iter().all(|it| !it.is_present));
+                if before != after {
+                    rings
+                        .push((slot, if is_removed || present.is_wrong { Color::Red } else { Color::Green }));
+                }
+            }
+        }
 
-/// Creates the drawing, whose size depends only on the number of devices.
-pub(super) fn drawing(moment: &View<'_>) -> Drawing {
-    moment.drawing().with_height(470, if has_large_screens(moment) { 440 } else { 556 })
-}
+        let contents =
+            Contents { rings: &rings, ..Contents::new(&present, Surface::Screen, (area.width, area.height)) };
+        // A new key would make the screen fade in from blank.
+        let token = renderer.draw(&self.drawing, contents).key("screen");
+        self.drawing.hold(id, token, area.center());
 
-/// Draws the devices, their controls, and their wires.
-pub(super) fn draw(drawing: &mut Drawing, moment: &View<'_>, kind: Kind, updates: &[Update]) -> Areas {
-    if has_large_screens(moment) {
-        let screens = moment.world.ids().map(|id| large_device(drawing, moment, kind, updates, id)).collect();
-        large_wires(drawing, moment.world.nodes().len());
-        return Areas {
-            screens,
-            worksheet: drawing.pick(Rect::new(4, 298, 872, 168), Rect::new(2, 325, 356, 115)),
-            headline: drawing.pick(Rect::new(740, 360, 130, 56), Rect::new(254, 234, 106, 44)),
+        let (kind, state) = (renderer.kind(), &present.state);
+        let verdict = if present.is_wrong { ", which is wrong" } else { "" };
+        let (reading, stored) = (words::reading(kind, state), words::state(kind, state));
+        self.drawing.describe(format!("{id} reads {reading}{verdict}, and stores {stored}"));
+    }
+
+    /// Draws a device's name, switch and clock: beside it in a wide picture, and else above it, or below the second of
+    /// two. Returns whether the reader is in control.
+    fn heading(&mut self, id: NodeId) -> bool {
+        let (moment, lane) = (self.moment, self.layout.lane(id));
+        let has_stamps = matches!(self.renderer.kind(), Kind::LwwSet | Kind::LwwRegister);
+        let outward = if self.layout.is_pair() && id.0 == 1 { 1 } else { -1 };
+        let row = lane.body.center().y + outward * (lane.body.height / 2 + 13);
+        let right = 2 * lane.body.center().x - lane.end;
+
+        let name = Token::text(id.to_string()).bold().color(self.drawing.color_of(id));
+        let switch_y = lane.y + if has_stamps { -12 } else { 10 };
+        let name = if self.drawing.is_wide() {
+            self.put(name, (SIDE_X, switch_y - 25))
+        } else {
+            self.put(name.align(Align::Start), (lane.end + 2, row))
         };
+        // A click on the name selects the device.
+        self.drawing.extend_target(id, name.grown(3));
+
+        let switch = moment.online_switch(id).map(Part::bare_switch);
+        let has_controls = switch.is_some();
+        let at = self.drawing.pick((SIDE_X + 4, switch_y), (right - 18, row));
+        // A lesson leaves the switch's cell empty. A drawing without any container would be exempt from the picture check.
+        self.drawing.arrange_in(Rect::around(at.into(), TARGET, TARGET / 2), switch);
+
+        let warning = clock::warning(&self.drawing, moment, id, self.drawing.pick(88, 56));
+        let running = clock::running(&self.drawing, moment, id);
+        if self.drawing.is_wide() && has_stamps {
+            let offer = has_controls.then(|| Token::note(format!("add {} s", FAST_SKEW / 1_000)));
+            let lines =
+                Token::column([running, warning.or(offer).unwrap_or_else(|| Token::note(" "))]).gap(0);
+            let lines = lines.min_size(94, TARGET + 8).key(format!("clock {id}"));
+            self.put(
+                if has_controls { clock::button(moment, id, lines) } else { lines },
+                (SIDE_X, switch_y + 38),
+            );
+        } else if self.layout.is_pair() && has_stamps {
+            let line = Token::row([running].into_iter().chain(warning)).key(format!("clock {id}"));
+            self.put(line.align(Align::End), (right, row + outward * 22));
+        } else if let Some(warning) = warning {
+            let at = self.drawing.pick((SIDE_X + 32, switch_y + 26), (self.layout.right() - 2, row));
+            self.put(warning.align(Align::End), at);
+        }
+        if has_stamps {
+            self.drawing
+                .describe(format!("{id}’s clock shows {} s", clock::seconds(moment.log.clock(id), false)));
+        }
+        has_controls
     }
 
-    let screens = moment.world.ids().map(|id| small_device(drawing, moment, kind, updates, id)).collect();
-    for id in moment.world.ids() {
-        for other in 0..id.0 {
-            drawing.wire((NodeId(other), id));
+    /// The update that adds an item if a device lacks it, and else removes it.
+    fn toggled(&self, id: NodeId, update: Update) -> Update {
+        let kind = self.renderer.kind();
+        match update {
+            Update::Add(item) if kind != Kind::GSet && self.history.present(id).state.has(item, kind) => {
+                Update::Remove(item)
+            }
+            _ => update,
         }
     }
-    Areas {
-        screens,
-        worksheet: drawing.pick(Rect::new(530, 4, 346, 190), Rect::new(2, 440, 356, 115)),
-        headline: drawing.pick(Rect::new(530, 198, 346, 30), Rect::new(2, 414, 356, 24)),
-    }
-}
 
-/// The places of a large device and of the things around it.
-struct Place {
-    body: Rect,
-    name: Point,
-    /// The right end of the device's clock or status.
-    status: Point,
-    switch: Point,
-}
-
-/// Large devices form a row. On a phone, they zigzag to leave room for the wires. The bezels differ, but all screens
-/// have the same size.
-fn place(drawing: &Drawing, count: usize, id: NodeId) -> Place {
-    if !drawing.is_wide() {
-        let (body, [name, status, switch]) = [
-            (Rect::new(6, 3, 177, 122), [(217, 13), (260, 44), (310, 24)]),
-            (Rect::new(200, 102, 153, 126), [(168, 148), (140, 143), (142, 187)]),
-            (Rect::new(8, 209, 157, 114), [(202, 270), (358, 302), (227, 301)]),
-        ][id.index()];
-        return Place { body, name: name.into(), status: status.into(), switch: switch.into() };
-    }
-
-    let x = if count == 2 { [236, 644][id.index()] } else { [144, 450, 744][id.index()] };
-    let (y, width, height) = [(159, 233, 166), (155, 201, 170), (157, 205, 158)][id.index()];
-    let caption_y = 272;
-    Place {
-        body: Rect::around((x, y).into(), width, height),
-        name: (x, caption_y).into(),
-        status: (x - 36, caption_y).into(),
-        switch: (x + 84, caption_y).into(),
-    }
-}
-
-/// Connects the large devices. The coordinates match those in [`place`].
-fn large_wires(drawing: &mut Drawing, count: usize) {
-    let laptop_phone = Wire::new(NodeId(0), NodeId(1));
-    let laptop_tablet = Wire::new(NodeId(0), NodeId(2));
-    let phone_tablet = Wire::new(NodeId(1), NodeId(2));
-    let wires = drawing.pick(
-        [laptop_phone, laptop_tablet.ends((248, 80), (640, 80)).bend(-56), phone_tablet],
-        [
-            laptop_phone.ends((176, 66), (296, 98)).bend(-8),
-            laptop_tablet.ends((36, 128), (36, 206)),
-            phone_tablet.ends((236, 233), (169, 256)).bend(-8),
-        ],
-    );
-
-    for wire in wires.into_iter().take(if count == 2 { 1 } else { 3 }) {
-        drawing.wire(wire);
-    }
-}
-
-/// Draws a device with its buttons on its screen. Returns the rest of the screen.
-fn large_device(
-    drawing: &mut Drawing,
-    moment: &View<'_>,
-    kind: Kind,
-    updates: &[Update],
-    id: NodeId,
-) -> Rect {
-    let Place { body, name, status, switch } = place(drawing, moment.world.nodes().len(), id);
-    let actor = Actor::new(id, silhouette(moment, id), body.center()).size((body.width, body.height));
-    let screen = drawing.actor(actor.without_caption());
-
-    // A click on the name selects the device.
-    let name = drawing.put(Token::text(id.to_string()).bold().color(drawing.color_of(id)), name);
-    drawing.extend_target(id, name.grown(3));
-    // An author's name can be wider than a device's.
-    let is_beside_name = status.y == name.center().y && moment.names.is_renamed(id);
-    let status = if is_beside_name { Point { x: status.x.min(name.x - 6), ..status } } else { status };
-
-    let online_switch = moment.online_switch(id);
-    let has_controls = online_switch.is_some();
-    if let Some(buffered) = buffered(moment, id) {
-        drawing.put(Token::note(buffered).align(Align::End), status);
-    } else if matches!(kind, Kind::LwwSet | Kind::LwwRegister) {
-        drawing.put(clock::running(drawing, moment, id, has_controls).align(Align::End), status);
-    } else if let Some(skew) = clock::skew(moment, id) {
-        drawing.put(skew.align(Align::End), status);
-    }
-
-    // A lesson leaves the switch's cell empty. A drawing without any container would be exempt from the picture check.
-    drawing.arrange_in(Rect::around(switch, 100, BUTTON_HEIGHT), online_switch);
-
-    // A cart needs only Add buttons, because a tap on an item removes it.
-    let width = screen.width / if moment.names.is_own() && !kind.is_counter() { 2 } else { 3 };
-    let parts = if !has_controls {
-        latest_update(moment, kind, id)
-            .map(|label| label.color(drawing.color_of(id)).into())
-            .into_iter()
-            .collect()
-    } else if cart::can_show(kind, moment) {
-        ELEMENTS.iter().map(|item| button(moment, id, Update::Add(*item), width)).collect()
-    } else {
-        buttons(moment, kind, updates, id, width)
-    };
-
-    let Rect { x, y, height, .. } = screen;
-    if matches!(kind, Kind::GCounter | Kind::PnCounter) {
-        drawing.arrange_in(Rect::new(screen.right() - width, y, width, height), Part::column(parts).gap(0));
-        Rect::new(x, y, screen.width - width, height)
-    } else {
-        let row = Rect::new(x, screen.bottom() - BUTTON_HEIGHT, screen.width, BUTTON_HEIGHT);
-        drawing.arrange_in(row, Part::row(parts).gap(0));
-        Rect::new(x, y, screen.width, height - BUTTON_HEIGHT)
-    }
-}
-
-/// Draws one of four devices in the corners, or a fifth on the right, with its buttons on the side that has no wires.
-/// Returns its screen.
-fn small_device(
-    drawing: &mut Drawing,
-    moment: &View<'_>,
-    kind: Kind,
-    updates: &[Update],
-    id: NodeId,
-) -> Rect {
-    let has_fifth = moment.world.nodes().len() > 4;
-    let left = if has_fifth { drawing.pick(100, 62) } else { drawing.pick(120, 84) };
-    let right = if has_fifth { drawing.pick(330, 226) } else { drawing.pick(410, 276) };
-    let top = drawing.pick(136, 112);
-    let bottom = drawing.pick(334, 300);
-    let height = drawing.pick(470, 412);
-    let buttons = buttons(
-        moment,
-        kind,
-        updates,
-        id,
-        if moment.names.is_own() && id.0 < 4 { drawing.pick(104, 86) } else { drawing.pick(70, 58) },
-    );
-
-    let (mut actor, buttons, button_area) = if id.0 == 4 {
-        let center = drawing.pick((470, height / 2), (250, height / 2 - 8));
-        let actor = Actor::new(id, silhouette(moment, id), center).size(drawing.pick((92, 84), (80, 60)));
-        let button_row = Rect::new(530, 232, 216, BUTTON_HEIGHT);
-        let button_column = Rect::new(298, 140, 62, 3 * BUTTON_HEIGHT);
-        (actor, Part::flow(buttons), drawing.pick(button_row, button_column))
-    } else {
-        // The devices go clockwise from the top left corner.
-        let is_left = matches!(id.0, 0 | 3);
-        let is_top = id.0 < 2;
-        let x = if is_left { left } else { right };
-        let y = if is_top { top } else { bottom };
-        let caption_side = if is_top { Side::Above } else { Side::Below };
-        let actor = Actor::new(id, silhouette(moment, id), (x, y)).size(drawing.pick((124, 88), (96, 62)));
-
-        let row_width = drawing.pick(216, 174);
-        let row_x = drawing.pick((x - row_width / 2).max(0), if is_left { 0 } else { 186 });
-        let row_y = if is_top { 0 } else { height - BUTTON_HEIGHT };
-        (actor.caption(caption_side), Part::row(buttons), Rect::new(row_x, row_y, row_width, BUTTON_HEIGHT))
-    };
-    if let Some(status) = buffered(moment, id) {
-        actor = actor.status(status);
-    }
-
-    drawing.arrange_in(button_area, buttons.evenly().gap(0));
-    drawing.actor(actor)
-}
-
-/// What a device's user did last, such as `removed milk L1`. A counter's own stack already shows that.
-fn latest_update(moment: &View<'_>, kind: Kind, id: NodeId) -> Option<Token> {
-    let records = moment.ghost.records();
-    let latest = records.iter().rfind(|record| record.dot.replica == id)?;
-
-    let has_tags =
-        kind == Kind::OrSet && !moment.world.node(id).process.config().rules.lacks(DisabledRule::NoTags);
-    let tagged = |item, addition: Option<&Record>| match addition {
-        Some(addition) if has_tags => format!("{} {}", words::item(item), words::tag_name(addition.dot)),
-        _ => words::item(item),
-    };
-
-    let text = match latest.request.update {
-        Update::Increment | Update::Decrement | Update::CountBy(..) => return None,
-        Update::Add(item) => format!("added {}", tagged(item, Some(latest))),
-        Update::Remove(item) => {
-            let is_observed =
-                |record: &&Record| added(record) == Some(item) && latest.past.contains(record.dot);
-            format!("removed {}", tagged(item, records.iter().rfind(is_observed)))
+    /// Puts a device's buttons on its screen, and returns the area that is left for its state.
+    fn buttons(&mut self, id: NodeId, screen: Rect, updates: &[Update]) -> Rect {
+        let renderer = self.renderer;
+        if !renderer.items.is_empty() {
+            self.slot_buttons(id, screen);
+            return screen;
         }
-        Update::Write(address) => format!("wrote {}", words::street(address)),
-    };
 
-    let label = Token::chip(text).style(Style::Soft);
-    let is_lost = kind == Kind::LwwRegister && moment.ghost.lost_writes().any(|(write, _)| write == latest);
-    let label = if is_lost {
-        Token::row([Token::badge(Icon::CROSS).color(Color::Red).scaled(75), label])
-    } else {
-        label
-    };
+        let mut shown =
+            Vec::from_iter(updates.iter().copied().filter(|update| !matches!(update, Update::Remove(_))));
+        if renderer.kind().is_register() {
+            shown = Vec::from_iter(self.next_write(id, updates));
+        }
+        shown.truncate(2);
 
-    // Once the device has seen other updates, the label no longer describes the state above it.
-    let is_past = moment.ghost.seen(id)?.dots().any(|dot| dot != latest.dot && !latest.past.contains(dot));
-    Some(if is_past {
-        Token::column([Token::note("before merging").color(Color::Gray), label.compact()]).gap(0)
-    } else {
-        label
-    })
-}
+        let width = if renderer.kind().is_counter() && !renderer.is_plain {
+            self.drawing.pick(54, TARGET)
+        } else {
+            self.drawing.pick(70, 58)
+        };
+        let is_below = !renderer.kind().is_counter() && self.layout.is_pair();
+        let count = units(shown.len());
+        for (index, update) in (0..).zip(shown) {
+            let area = if is_below {
+                Rect::new(
+                    screen.x + index * screen.width / count,
+                    screen.bottom() - TARGET,
+                    screen.width / count,
+                    TARGET,
+                )
+            } else {
+                let height = (screen.height / count).min(TARGET + 8);
+                Rect::new(
+                    screen.right() - width,
+                    screen.center().y - count * height / 2 + index * height,
+                    width,
+                    height,
+                )
+            };
 
-fn buffered(moment: &View<'_>, id: NodeId) -> Option<String> {
-    let count = moment.world.node(id).process.broadcast().early.len();
-    (count > 0).then(|| format!("{count} buffered"))
-}
+            let update = self.toggled(id, update);
+            let label = match update {
+                Update::Write(address) => format!("Write\n{}", words::street(address)),
+                Update::Increment if renderer.is_plain || count > 1 => "+1".to_owned(),
+                Update::Decrement => "−1".to_owned(),
+                Update::CountBy(half, amount) => words::effect(&Effect::CountBy(half, amount)),
+                _ => words::update(update).replacen(' ', "\n", 1),
+            };
+            let button = Part::from(self.moment.button(id, words::command(update), &label));
+            self.drawing.arrange_in(
+                area,
+                button.quiet_button((area.width, area.height)).button_key(format!("button {id} {index}")),
+            );
+        }
 
-/// A device's buttons. A set has one for each item, which adds the item if it is absent and otherwise removes it.
-fn buttons(moment: &View<'_>, kind: Kind, updates: &[Update], id: NodeId, width: i64) -> Vec<Part> {
-    let toggle = |update| match update {
-        Update::Add(item) if kind != Kind::GSet && stored(moment, id).has(item, kind) => Update::Remove(item),
-        _ => update,
-    };
+        if is_below {
+            Rect::new(screen.x, screen.y, screen.width, screen.height - TARGET + 4)
+        } else {
+            Rect::new(screen.x, screen.y, screen.width - width, screen.height)
+        }
+    }
 
-    // An author's words and amounts need wider buttons. The device's menu has every update.
-    let room = if moment.names.is_own() { 2 } else { ELEMENTS.len() };
-    let shown = updates.iter().filter(|update| !matches!(update, Update::Remove(_))).take(room);
-    shown.map(|update| button(moment, id, toggle(*update), width)).collect()
-}
+    /// The write that a register's button makes: the first after the latest one that its screen lacks. Two devices
+    /// therefore write different values, even while they can't see each other's.
+    fn next_write(&self, id: NodeId, updates: &[Update]) -> Option<Update> {
+        let latest = self.moment.ghost.records().last().map(|record| record.request.update);
+        let start = updates.iter().position(|update| Some(*update) == latest).map_or(0, |index| index + 1);
+        let (present, kind) = (self.history.present(id), self.renderer.kind());
+        let mut candidates = updates[start..].iter().chain(&updates[..start]).copied();
+        let first = candidates.clone().next();
+        candidates
+            .find(|update| !matches!(update, Update::Write(value) if present.state.has(*value, kind)))
+            .or(first)
+    }
 
-/// The quiet button for an update, with one word on each line.
-fn button(moment: &View<'_>, id: NodeId, update: Update, width: i64) -> Part {
-    let label = match update {
-        Update::Write(address) => words::street(address),
-        Update::Increment if moment.names.is_own() => "+1".to_owned(),
-        Update::Decrement if moment.names.is_own() => "−1".to_owned(),
-        Update::CountBy(half, amount) => words::effect(&Effect::CountBy(half, amount)),
-        _ => words::update(update),
-    };
-    let button = moment.button(id, words::command(update), &label.replace(' ', "\n"));
-    Part::from(button).quiet_button((width, BUTTON_HEIGHT))
+    /// Makes each slot of a cart the button that adds or removes its item, if the slots are large enough.
+    fn slot_buttons(&mut self, id: NodeId, screen: Rect) {
+        for (slot, item) in self.renderer.items.iter().enumerate() {
+            let area = self.renderer.slot_area(screen, Surface::Screen, slot);
+            if area.width < TARGET - 2 {
+                return;
+            }
+            let update = self.toggled(id, Update::Add(*item));
+
+            let button = Part::from(self.moment.button(id, words::command(update), &words::update(update)));
+            self.drawing.arrange_in(
+                area,
+                button.cover_button((area.width, area.height)).button_key(format!("button {id} {slot}")),
+            );
+
+            let sign = if update == Update::Add(*item) { Icon::PLUS } else { Icon::MINUS };
+            let sign = Token::badge(sign).scaled(self.drawing.pick(62, 68)).color(Color::Ink).for_buttons();
+            self.drawing.put(sign, (area.right() - self.drawing.pick(10, 8), area.y + 9));
+        }
+    }
+
+    /// Says between two devices that they agree, once a merge has brought that about and nothing else is on its way.
+    fn agreement(&mut self) {
+        let (moment, history) = (self.moment, self.history);
+        let [first, second] = [NodeId(0), NodeId(1)];
+        let present = history.present(first);
+        let has_merged = [first, second].iter().any(|id| self.window.merge_on_screen(*id).is_some());
+        let agrees = moment.ghost.seen(first) == moment.ghost.seen(second)
+            && present.state == history.present(second).state;
+        let is_quiet = moment.world.flights().iter().all(|flight| history.source_of(flight.id).is_none());
+        if !(self.layout.is_pair() && has_merged && agrees && is_quiet) || present.is_wrong {
+            return;
+        }
+
+        let text = match present.state.value(self.renderer.kind()) {
+            Value::Number(number) => format!("both {number}").replace('-', "−"),
+            Value::Elements(_) if self.renderer.kind().is_register() => "same address".to_owned(),
+            Value::Elements(_) => "same cart".to_owned(),
+        };
+        let check = icon(&self.drawing, Icon::CHECK, self.drawing.pick(22, 16));
+        let forms =
+            [120, 100].map(|scale| Token::row([check.clone(), Token::text(&text).bold().scaled(scale)]));
+        let [upper, lower] = [first, second].map(|id| self.layout.lane(id).body);
+        if let Some(token) = fit(&self.drawing, (upper.width - 16, TARGET), forms) {
+            self.put(
+                token.color(Color::Green),
+                Point { x: upper.center().x, y: (upper.bottom() + lower.y) / 2 },
+            );
+        }
+        self.drawing.describe("Both replicas have the same value");
+    }
 }

@@ -1,441 +1,473 @@
-//! Draws a replica's state as a token, which looks the same on a device's screen and in a message.
+//! Draws a replica's state as a token, which has the same slots on a screen, on a card, and in a message.
+//!
+//! A counter has a slot for each replica's stack, and a set has one for each item. A register, or a set of an author's own
+//! words, is a list in a single slot.
 
-use std::collections::BTreeSet;
-
-use super::{View, clock, fit, items};
+use super::lessons::Lesson;
+use super::window::Window;
+use super::{Size, View, clock, fit, items, units};
+use crate::crdt::ghost::history::{Cause, Snapshot};
 use crate::crdt::ghost::meaning::Record;
 use crate::crdt::node::Config;
 use crate::crdt::node::context::Dot;
-use crate::crdt::node::kind::{DisabledRule, Effect, Kind, NO_TIE_BREAK, Replication, SHARED_TAG, Update};
-use crate::crdt::node::payload::{Element, Half, Payload, Slot, Stamp, Subject, Value, Weight};
-use crate::crdt::node::words::{self, tag_name};
-use demos_engine::scene::drawing::{Align, Color, Drawing, Icon, Rect, Style, Token};
+use crate::crdt::node::kind::{DisabledRule, Kind, Replication, SHARED_TAG, Update};
+use crate::crdt::node::payload::{Element, Half, Payload, Slot, Stamp, Subject, Value, Weight, insert};
+use crate::crdt::node::words;
+use crate::crdt::scenarios::lessons::{BOOK, MILK};
+use demos_engine::scene::drawing::{Color, Drawing, Icon, Rect, Style, Token};
 use demos_engine::sim::NodeId;
 
-/// The maximum number of hearts in a stack. For a larger count, a number replaces the top heart.
+/// The maximum number of hearts in a stack. A taller one is a numbered block.
 const HEARTS_MAX: u32 = 3;
+/// The width below which a stack has no room for the total beside it.
+const STACK_WIDTH_MIN: i64 = 12;
+/// The space between the edge of a state's area and its slots.
+const PADDING: i64 = 3;
 
-const HOUSE: Icon = Icon::filled("", "M12 2l11 10h-3v10h-5.5v-7h-5v7H4V12H1z");
+const HOUSE: Icon = Icon::filled("house", "M12 2l11 10h-3v10h-5.5v-7h-5v7H4V12H1z");
 
-/// A renderer for the states of one data type.
+/// What a state is drawn on.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Surface {
+    Screen,
+    Card,
+    Message,
+}
+
+/// A state, and how to draw it.
 #[derive(Clone, Copy)]
+pub(super) struct Contents<'a> {
+    pub(super) snapshot: &'a Snapshot,
+    /// The state that it replaced, which only a card shows.
+    pub(super) before: Option<&'a Snapshot>,
+    pub(super) surface: Surface,
+    pub(super) size: Size,
+    /// The slots that get a ring.
+    pub(super) rings: &'a [(usize, Color)],
+}
+
+impl<'a> Contents<'a> {
+    pub(super) fn new(snapshot: &'a Snapshot, surface: Surface, size: Size) -> Self {
+        Self { snapshot, before: None, surface, size, rings: &[] }
+    }
+}
+
+/// What a state has in one slot.
+#[derive(PartialEq, Eq)]
+pub(super) enum Entry {
+    /// A counter's increments and decrements.
+    Stack(u32, u32),
+    /// The elements of which the state has a trace.
+    Elements(Vec<Trace>),
+}
+
+/// What a state knows of one element.
+#[derive(PartialEq, Eq)]
+pub(super) struct Trace {
+    pub(super) element: Element,
+    pub(super) is_present: bool,
+    /// Its live tags or, if it was removed, the newest one that it had.
+    pub(super) tags: Vec<Dot>,
+    /// The timestamp that decides whether it is present.
+    pub(super) stamp: Option<Stamp>,
+}
+
+/// Draws the states of one data type.
 pub(super) struct Renderer<'a> {
     pub(super) config: &'a Config,
-    /// All updates so far, which are used to look up the element of a tag that is gone.
-    pub(super) records: &'a [Record],
     /// Whether this is an author's own example, which has words and numbers instead of hearts, groceries and houses.
-    is_plain: bool,
-    is_small: bool,
-    /// Whether tags and addresses are plain text, stacks are shorter, and entries that lost are omitted.
-    is_dense: bool,
-    shows_names: bool,
-    /// Whether each stack of a counter stands on its replica's initial.
-    shows_initials: bool,
-    /// Whether to show tags that are gone.
-    shows_past: bool,
-    /// Whether counts are numbers, because a stack that is cut short would look smaller than a complete one.
-    has_numbers: bool,
+    pub(super) is_plain: bool,
+    /// The items that have a slot of their own.
+    pub(super) items: Vec<Element>,
+    /// Whether timestamps have milliseconds, because two visible ones would otherwise look equal.
+    is_exact: bool,
+    /// The number of hearts that a stack has room for. It is less than the maximum while all stacks are short.
+    levels: u32,
 }
 
 impl<'a> Renderer<'a> {
-    pub(super) fn new(config: &'a Config, moment: &View<'a>) -> Self {
-        Self {
-            config,
-            records: moment.ghost.records(),
-            is_plain: moment.names.is_own(),
-            is_small: false,
-            is_dense: false,
-            shows_names: true,
-            shows_initials: false,
-            shows_past: true,
-            has_numbers: false,
-        }
-    }
-
-    /// A renderer that draws all counts as numbers if the `tallest` stack may not fit.
-    pub(super) fn up_to(self, tallest: u32) -> Self {
-        Self { has_numbers: tallest > HEARTS_MAX, ..self }
-    }
-
-    pub(super) fn with_initials(self) -> Self {
-        Self { shows_initials: true, ..self }
-    }
-
-    pub(super) fn without_names(self) -> Self {
-        Self { shows_names: false, ..self }
-    }
-
-    /// A dense renderer if one of `states` needs it to fit, so that equal states look alike.
-    pub(super) fn shared_by<'b>(
-        self,
-        drawing: &Drawing,
-        mut states: impl Iterator<Item = (&'b Payload, Rect)>,
+    pub(super) fn new(
+        config: &'a Config,
+        updates: &[Update],
+        moment: &View<'_>,
+        window: &Window,
+        lesson: Option<Lesson>,
     ) -> Self {
-        let is_dense = states.any(|(state, area)| {
-            let token = self.without_names().state(state, None);
-            fit(drawing, [token], area, super::SCALE_MIN).is_none()
-        });
-        Self { is_dense, ..self }
+        let (history, is_plain) = (&moment.ghost.history, moment.names.is_own());
+        let mut items = if lesson == Some(Lesson::RepairedCart) { vec![BOOK, MILK] } else { Vec::new() };
+        let mut others = history.items.clone();
+        for update in updates.iter().filter(|_| items.is_empty()) {
+            if let Update::Add(item) = update {
+                insert(&mut others, *item);
+            }
+        }
+        others.retain(|item| !items.contains(item) && !is_plain);
+        items.extend(others);
+
+        let mut times = Vec::new();
+        let mut note_times = |state: &Payload| {
+            times.extend(state.slots().iter().filter_map(|(_, weight)| Some(stamp_of(*weight)?.time)));
+        };
+        moment.world.ids().for_each(|id| note_times(&history.present(id).state));
+        window.visible().for_each(|(card, _)| note_times(&card.after.state));
+        for (card, _) in window.visible() {
+            if let Cause::LostWrite(write) = &card.cause {
+                times.push(write.request.clock);
+            }
+        }
+        let is_exact =
+            times.iter().any(|one| times.iter().any(|other| one != other && one / 100 == other / 100));
+
+        let tallest = |id| {
+            history
+                .present(id)
+                .state
+                .slots()
+                .iter()
+                .map(|(slot, _)| history.present(id).state.count(*slot))
+                .max()
+        };
+        let levels = moment.world.ids().filter_map(tallest).max().unwrap_or(0).clamp(2, HEARTS_MAX);
+        Self { config, is_plain, items, is_exact, levels }
     }
 
-    /// A renderer for messages.
-    pub(super) fn small(self) -> Self {
-        Self { is_small: true, shows_initials: false, ..self.without_names() }
+    pub(super) fn kind(&self) -> Kind {
+        self.config.rules.kind
     }
 
-    /// Whether states are drawn with one stack of hearts for each replica.
-    pub(super) fn has_stacks(self) -> bool {
-        matches!(self.config.rules.kind, Kind::GCounter | Kind::PnCounter)
+    /// Whether a counter has an entry for each replica.
+    pub(super) fn has_stacks(&self) -> bool {
+        self.kind().is_counter()
             && self.config.replication != Replication::Operation
             && !self.config.rules.lacks(DisabledRule::OneEntry)
     }
 
-    /// Draws a state with less and less detail.
-    pub(super) fn states(self, state: &Payload, before: Option<&Payload>) -> impl Iterator<Item = Token> {
-        let dense = Self { is_dense: true, ..self.without_names() };
-        let brief = Self { shows_past: false, ..dense.small() };
-        [self, self.without_names(), dense, brief]
-            .into_iter()
-            .map(move |renderer| renderer.state(state, before))
+    pub(super) fn slot_count(&self) -> usize {
+        if self.has_stacks() { usize::from(self.config.replicas) } else { self.items.len().max(1) }
     }
 
-    /// Fallbacks for a state that doesn't fit: its value without metadata and then, for a set or a register, only
-    /// the number of its elements.
-    pub(super) fn values(self, state: &Payload) -> Vec<Token> {
-        let kind = self.config.rules.kind;
-        let dense = Self { is_dense: true, ..self.without_names() };
-
-        match state.value(kind) {
-            Value::Number(_) => vec![Token::text(self.total(state)).bold().scaled(150).color(Color::Ink)],
-            Value::Elements(elements) => {
-                let token = |element: &Element| {
-                    dense.element(*element, Style::Solid).color(self.origin_color(*element))
-                };
-                let row_length = if kind.is_register() || self.is_plain { 1 } else { 4 };
-                let rows = elements.chunks(row_length).map(|row| Token::row(row.iter().map(token)).gap(1));
-                vec![dense.list(rows.collect()), Token::text(format!("{} values", elements.len()))]
-            }
-        }
-    }
-
-    /// Draws a state, and highlights the parts that it has gained since `before`.
-    fn state(self, state: &Payload, before: Option<&Payload>) -> Token {
-        let before = before.unwrap_or(state);
-        match self.config.rules.kind {
-            Kind::GCounter | Kind::PnCounter => self.stacks(state, before),
-            Kind::GSet => self.shelf(state, before),
-            Kind::OrSet | Kind::MvRegister => self.list(self.tags(state, before)),
-            Kind::TwoPhaseSet | Kind::LwwSet | Kind::LwwRegister => {
-                let entry = |&(slot, weight): &(Slot, Weight)| {
-                    self.slot(state, slot, weight).highlighted(before.slot(slot) != Some(weight))
-                };
-                let is_shown = |(slot, _): &&(Slot, Weight)| !self.is_dense || self.is_decisive(state, *slot);
-                self.list(state.slots().iter().filter(is_shown).map(entry).collect())
-            }
-        }
-    }
-
-    /// Draws an operation that was issued by `origin`.
-    pub(super) fn operation(self, origin: NodeId, effect: &Effect) -> Token {
-        let signed = |sign: &str, symbol| Token::row([Token::text(sign).bold(), symbol]).gap(2);
-        match effect {
-            Effect::Count(_) if !self.is_plain => signed(&words::effect(effect), Token::icon(Icon::HEART)),
-            Effect::Count(_) | Effect::CountBy(..) => Token::text(words::effect(effect)).bold(),
-            Effect::Empty(Slot { of: Subject::Element(item), .. }) => signed("−", self.symbol(*item)),
-            _ => self.state(&self.config.rules.delta(&Payload::default(), origin, effect), None),
-        }
-    }
-
-    /// Draws a counter as one stack of hearts for each of its entries.
-    fn stacks(self, state: &Payload, before: &Payload) -> Token {
-        if !self.has_stacks() {
-            return self.stack(state, before, Subject::Object).color(Color::Gray);
-        }
-        let own = |id: NodeId| self.stack(state, before, Subject::Replica(id)).color(Color::nth(id.index()));
-        Token::row(NodeId::all(self.config.replicas).map(own))
-            .gap(self.symbol_gap() + if self.is_small || self.is_dense { 3 } else { 5 })
-            .align_parts(Align::End)
-    }
-
-    /// Draws one entry of a counter, and highlights it if it has gained hearts since `before`.
-    ///
-    /// From the top, it has the hearts, a base or the replica's initial, and a PN-Counter's decrements. A number
-    /// takes the top level if there are too many hearts.
-    fn stack(self, state: &Payload, before: &Payload, of: Subject) -> Token {
-        let hearts_max = if self.is_dense { HEARTS_MAX - 1 } else { HEARTS_MAX };
-        let levels = if self.is_plain {
-            1
-        } else if self.has_numbers {
-            // A number above one heart.
-            2
-        } else if self.is_small {
-            // At the small scale used for messages, reserve only the height of the tallest stack.
-            let tallest = state.slots().iter().map(|(slot, _)| state.count(*slot)).max().unwrap_or(0);
-            tallest.clamp(1, hearts_max)
+    /// The width that a counter's total takes beside its stacks. It is 0 if the total is below them, or in a message.
+    fn total_width(&self, width: i64, surface: Surface) -> i64 {
+        let total = (width * 27 / 100).max(17);
+        let has_room = (width - total - 2 * PADDING) / units(self.slot_count()) >= STACK_WIDTH_MIN;
+        if self.kind().is_counter() && !self.is_plain && has_room && surface != Surface::Message {
+            total
         } else {
-            hearts_max
+            0
+        }
+    }
+
+    /// The area of a slot, in a state that fills `area`.
+    pub(super) fn slot_area(&self, area: Rect, surface: Surface, slot: usize) -> Rect {
+        let count = units(self.slot_count());
+        // A cart's slots are its buttons, which need the whole screen.
+        let padding = if surface == Surface::Screen && !self.items.is_empty() { 0 } else { PADDING };
+        let total = self.total_width(area.width, surface);
+        let width = (area.width - total - 2 * padding) / count;
+        let left = area.center().x - (width * count + total) / 2;
+        Rect::new(left + width * units(slot), area.y + PADDING, width, area.height - 2 * PADDING)
+    }
+
+    pub(super) fn entry(&self, snapshot: &Snapshot, slot: usize) -> Entry {
+        let state = &snapshot.state;
+        if self.kind().is_counter() {
+            let replica = NodeId(u8::try_from(slot).unwrap_or(0));
+            let of = if self.has_stacks() { Subject::Replica(replica) } else { Subject::Object };
+            let [added, removed] = [Half::Added, Half::Removed].map(|half| state.count(Slot { half, of }));
+            return Entry::Stack(added, removed);
+        }
+        let mut traces = self.traces(snapshot);
+        traces.retain(|trace| self.items.get(slot).is_none_or(|item| *item == trace.element));
+        Entry::Elements(traces)
+    }
+
+    /// Every element of which a set or a register has a trace.
+    pub(super) fn traces(&self, Snapshot { state, removed, .. }: &Snapshot) -> Vec<Trace> {
+        let Value::Elements(present) = state.value(self.kind()) else { return Vec::new() };
+        let mut elements = present.clone();
+        for (slot, _) in state.slots() {
+            if let Subject::Element(item) = slot.of {
+                insert(&mut elements, item);
+            }
+        }
+        removed.iter().for_each(|(_, item)| insert(&mut elements, *item));
+
+        let trace = |element| {
+            let is_present = present.contains(&element);
+            let tagged = state.dots().iter().chain(removed).filter(|(_, tagged)| *tagged == element);
+            let of = if self.kind().is_register() { Subject::Object } else { Subject::Element(element) };
+            let half = if is_present { Half::Added } else { Half::Removed };
+            let stamp = state.slot(Slot { half, of }).and_then(stamp_of);
+            Trace { element, is_present, tags: tagged.map(|(tag, _)| *tag).collect(), stamp }
         };
+        elements.into_iter().map(trace).collect()
+    }
 
-        let likes = state.count(Slot { half: Half::Added, of });
-        let likes_before = before.count(Slot { half: Half::Added, of });
-        let shows_number = likes > hearts_max || self.has_numbers || self.is_plain;
+    /// Draws a state. The token has at most the requested size.
+    pub(super) fn draw(&self, drawing: &Drawing, contents: Contents<'_>) -> Token {
+        let Contents { snapshot, surface, size, rings, .. } = contents;
+        let Rect { width, mut height, .. } = self.slot_area(Rect::new(0, 0, size.0, size.1), surface, 0);
+        let total_width = self.total_width(size.0, surface);
+        let has_total_below = self.kind().is_counter() && total_width == 0 && surface != Surface::Message;
+        let total_height = if self.is_plain { height * 3 / 5 } else { line(drawing) };
+        if has_total_below {
+            height -= total_height;
+        }
 
-        let mut rows = Vec::new();
-        for level in (1..=levels).rev() {
-            rows.push(if level == levels && shows_number {
-                Token::text(self.count(likes)).bold()
-            } else if level <= likes {
-                Token::icon(Icon::HEART)
-            } else {
-                // An empty icon takes the room of a heart.
-                Token::icon(Icon::filled("", ""))
+        let mut slots = Vec::new();
+        for slot in 0..self.slot_count() {
+            let token = match self.entry(snapshot, slot) {
+                Entry::Stack(added, removed) => {
+                    self.stack(drawing, surface, slot, [added, removed], (width, height))
+                }
+                // A message has only the items that it says something about.
+                Entry::Elements(traces) if traces.is_empty() && surface == Surface::Message => continue,
+                Entry::Elements(traces) if self.items.is_empty() => {
+                    self.list(drawing, surface, &traces, (width, height))
+                }
+                Entry::Elements(traces) => {
+                    Some(self.item(drawing, contents, slot, traces.first(), (width, height)))
+                }
+            };
+            // Without one of its stacks, a counter would look wrong.
+            let Some(token) = token else { return self.total(drawing, contents, (size.0 - PADDING, size.1)) };
+            let cell = Token::column([token]).min_size(width, height);
+            slots.push(match rings.iter().find(|(ringed, _)| *ringed == slot) {
+                Some((_, color)) => cell.framed().compact().color(*color),
+                None => cell,
             });
         }
 
-        let base = match of {
-            Subject::Replica(id) if self.shows_initials => Token::text(words::initial(id)).bold().scaled(80),
-            _ => Token::block(if self.is_small { 12 } else { 14 }, 3),
-        };
-        rows.push(base);
-
-        if self.config.rules.kind == Kind::PnCounter {
-            let unlikes = state.count(Slot { half: Half::Removed, of });
-            let text = if unlikes == 0 { " ".to_owned() } else { format!("−{}", self.count(unlikes)) };
-            rows.push(Token::text(text).scaled(80));
+        if total_width > 0 {
+            slots.push(self.total(drawing, contents, (total_width, height)));
         }
-        Token::column(rows).gap(1).highlighted(likes > likes_before)
-    }
-
-    /// Draws the items of a grow-only set in rows of three.
-    fn shelf(self, state: &Payload, before: &Payload) -> Token {
-        let Value::Elements(elements) = state.value(Kind::GSet) else { return self.list(Vec::new()) };
-        let item = |element: &Element| {
-            let color = self.origin_color(*element);
-            self.symbol(*element).color(color).highlighted(!before.has(*element, Kind::GSet))
-        };
-        let rows = elements
-            .chunks(if self.is_plain { 1 } else { 3 })
-            .map(|row| Token::row(row.iter().map(item)).gap(2));
-        self.list(rows.collect())
-    }
-
-    /// Draws each element of an OR-Set or MV-register with its tags. An element that has none left is struck out,
-    /// with the last one that it had.
-    fn tags(self, state: &Payload, before: &Payload) -> Vec<Token> {
-        let chip = |tag: &Dot, style| self.chip(&tag_name(*tag), style).scaled(80).color(color_of(*tag));
-        let entry = |element: Element, tags: &[Dot], style: Style| {
-            let chips = tags.iter().map(|tag| chip(tag, style));
-            Token::row([self.element(element, style)].into_iter().chain(chips))
-                .gap(if self.is_dense { 5 } else { 3 })
-                .color(color_of(tags[0]))
-        };
-
-        let stored = state.dots().iter().map(|(_, element)| *element);
-        let elements: BTreeSet<Element> = self.records.iter().filter_map(added).chain(stored).collect();
-
-        let mut entries = Vec::new();
-        let mut removed = Vec::new();
-        for element in elements {
-            let (live, gone) = self.tags_of(state, element);
-            if !live.is_empty() {
-                let is_new = live.iter().any(|tag| !before.dots().contains(&(*tag, element)));
-                entries.push(entry(element, &live, Style::Solid).highlighted(is_new));
-            }
-            if let Some(gone) = gone {
-                removed.push(entry(element, &[gone], Style::Outline).struck().faded(true));
-            }
+        let row = Token::row(slots).gap(0);
+        if !has_total_below {
+            return row;
         }
-        [entries, removed].concat()
+        Token::column([row, self.total(drawing, contents, (size.0 - 2 * PADDING, total_height))]).gap(0)
     }
 
-    /// An element's live tags or, if it has none, its latest tag that is gone. That one is `None` if this renderer hides
-    /// the past or unique tags are disabled.
-    fn tags_of(self, state: &Payload, element: Element) -> (Vec<Dot>, Option<Dot>) {
-        let live: Vec<Dot> =
-            state.dots().iter().filter(|(_, tagged)| *tagged == element).map(|(tag, _)| *tag).collect();
-        if !live.is_empty() || !self.shows_past || self.config.rules.lacks(DisabledRule::NoTags) {
-            return (live, None);
-        }
-
-        let is_gone =
-            |record: &&Record| added(record) == Some(element) && state.context().contains(record.dot);
-        let gone = self.records.iter().rfind(is_gone).map(|record| record.dot);
-        (live, gone)
-    }
-
-    /// The color of the replica that first added an element.
-    pub(super) fn origin_color(self, element: Element) -> Color {
-        let origin = self.records.iter().find(|record| added(record) == Some(element));
-        origin.map_or(Color::Gray, |record| color_of(record.dot))
-    }
-
-    /// Five forms of one item of a set, from most to least detailed. The first has its icon above its tags or
-    /// latest timestamp, and the last has only the icon. A removed item is struck out. Returns `None` if the state
-    /// has no trace of the item.
-    pub(super) fn item(self, state: &Payload, item: Element) -> Option<[Token; 5]> {
-        let (live, gone) = self.tags_of(state, item);
-
-        // An OR-Set has tags, and the other sets have an entry that decides whether the item is present.
-        let entry = state
-            .slots()
-            .iter()
-            .find(|(slot, _)| slot.of == Subject::Element(item) && self.is_decisive(state, *slot));
-        let (color, stamp) = match entry {
-            Some((_, Weight::Written(stamp, _))) => (color_of(stamp.dot), Some(*stamp)),
-            Some(_) => (self.origin_color(item), None),
-            None => (color_of(live.first().copied().or(gone)?), None),
+    /// A counter's value, as large as `size` allows. For the other types, the number of values.
+    fn total(
+        &self,
+        drawing: &Drawing,
+        Contents { snapshot, surface, .. }: Contents<'_>,
+        size: Size,
+    ) -> Token {
+        let text = match snapshot.state.value(self.kind()) {
+            Value::Number(number) => number.to_string().replace('-', "−"),
+            Value::Elements(elements) => format!("{} values", elements.len()),
         };
-
-        let is_present = state.has(item, self.config.rules.kind);
-        let removed = |token: Token| token.style(Style::Outline).struck().faded(true);
-        let icon = Token::icon(items::icon(item)).scaled(115);
-        let icon = if is_present { icon } else { removed(icon) };
-
-        let form = |shows_name: bool, is_dense: bool, rows_max: usize| {
-            let renderer = Self { is_dense, ..self };
-            let tag =
-                |tag: &Dot| renderer.chip(&tag_name(*tag), Style::Solid).scaled(80).color(color_of(*tag));
-            let tags: Vec<Token> = live.iter().map(tag).chain(gone.iter().map(tag).map(removed)).collect();
-
-            let mut rows = vec![icon.clone()];
-            if shows_name {
-                rows.push(Token::text(words::item(item)).bold().scaled(80).faded(!is_present));
-            }
-            for row in tags.chunks(if is_dense { 2 } else { 1 }) {
-                rows.push(Token::row(row.to_vec()).gap(5));
-            }
-            if let Some(stamp) = stamp {
-                rows.push(Token::text(clock::seconds(stamp.time)).bold().scaled(80));
-                if let Some(initial) = writer(stamp) {
-                    rows.push(Token::text(format!("by {initial}")).scaled(80));
-                }
-            }
-
-            rows.truncate(rows_max);
-            Token::column(rows).gap(0).color(color)
+        let (color, scales): (_, &[i64]) = match surface {
+            Surface::Screen => (Color::Ink, &[240, 190, 150, 120, 90]),
+            Surface::Card | Surface::Message => (Color::Gray, &[130, 90]),
         };
-
-        // Each form keeps its first rows: the icon, the name if it is shown, and then the tags or the timestamp.
-        let full = form(self.shows_names, false, usize::MAX);
-        let dense = form(self.shows_names, true, 4);
-        let unnamed = form(false, true, 3);
-        let bare = form(false, true, 1);
-
-        let noun = if live.len() == 1 { "tag" } else { "tags" };
-        let total = (!live.is_empty()).then(|| Token::text(format!("{} {noun}", live.len())).scaled(80));
-        let counted = Token::column(std::iter::once(icon).chain(total)).gap(0).color(color);
-        Some([full, dense, unnamed, counted, bare])
-    }
-
-    /// Whether an entry decides the value, rather than having lost to the opposite entry for its element.
-    fn is_decisive(self, state: &Payload, slot: Slot) -> bool {
-        let Subject::Element(item) = slot.of else { return true };
-        state.has(item, self.config.rules.kind) == (slot.half == Half::Added)
-    }
-
-    /// Draws one entry of a two-phase set or of a last-writer-wins type.
-    ///
-    /// A set's entry is a signed item, struck out if it has lost. A register's entry is an address above its
-    /// timestamp.
-    fn slot(self, state: &Payload, slot: Slot, weight: Weight) -> Token {
-        let stamp = match weight {
-            Weight::Written(stamp, _) => Some(stamp),
-            Weight::Present | Weight::Count(_) => None,
-        };
-        let color = stamp.map_or(Color::Gray, |stamp| color_of(stamp.dot));
-
-        match (slot.of, weight) {
-            (Subject::Element(item), _) => {
-                let is_added = slot.half == Half::Added;
-                let sign = Token::text(if is_added { "+" } else { "−" }).bold();
-                let style = if is_added { Style::Solid } else { Style::Dashed };
-                let item_token =
-                    Self { shows_names: self.shows_names && stamp.is_none(), ..self }.element(item, style);
-                let entry =
-                    Token::row([sign, item_token].into_iter().chain(stamp.map(seconds))).gap(2).color(color);
-                if self.is_decisive(state, slot) { entry } else { entry.struck() }
-            }
-            (_, Weight::Written(stamp, address)) => {
-                let time = clock::reading(stamp.time);
-                Token::column([self.element(address, Style::Solid), time]).gap(2).color(color)
-            }
-            _ => Token::text(""),
-        }
-    }
-
-    /// Draws an address of a register, or an item of a set.
-    fn element(self, element: Element, style: Style) -> Token {
-        if self.is_plain {
-            return self.symbol(element);
-        }
-        if self.config.rules.kind.is_register() {
-            let house =
-                (self.shows_names && !self.is_dense).then(|| Token::icon(HOUSE).style(style).scaled(85));
-            let street = Token::text(words::street(element)).bold().scaled(110);
-            return Token::row(house.into_iter().chain([street]));
-        }
-
-        let name = self.shows_names.then(|| Token::text(words::item(element)).bold().scaled(80));
-        Token::row([Token::icon(items::icon(element)).style(style)].into_iter().chain(name)).gap(1)
-    }
-
-    /// The icon of an element, for a place whose heading names it.
-    pub(super) fn icon(self, element: Element) -> Token {
-        Token::icon(match (self.is_plain, self.config.rules.kind.is_register()) {
-            (true, _) => Icon::DOCUMENT,
-            (false, true) => HOUSE,
-            (false, false) => items::icon(element),
+        let forms = scales.iter().map(|scale| Token::text(&text).bold().scaled(*scale));
+        let total = fit(drawing, size, forms).unwrap_or_else(|| Token::text("…"));
+        Token::column([total]).min_size(size.0, size.1).color(if snapshot.is_wrong {
+            Color::Red
+        } else {
+            color
         })
     }
 
-    /// The smallest token that tells an element from the others: its icon, or else its name.
-    pub(super) fn symbol(self, element: Element) -> Token {
+    /// One entry of a counter: its likes, its unlikes below them, and on a screen its replica's initial.
+    fn stack(
+        &self,
+        drawing: &Drawing,
+        surface: Surface,
+        slot: usize,
+        [likes, unlikes]: [u32; 2],
+        (width, height): Size,
+    ) -> Option<Token> {
+        let color = if self.has_stacks() { Color::nth(slot) } else { Color::Gray };
+        let style = if surface == Surface::Card { Style::Soft } else { Style::Solid };
+        let has_unlikes = self.kind() == Kind::PnCounter;
         if self.is_plain {
-            Token::text(words::name(self.config.rules.kind, element)).bold()
-        } else {
-            self.icon(element)
+            let text = if unlikes == 0 { words::count(likes) } else { format!("{likes}−{unlikes}") };
+            return fit(
+                drawing,
+                (width - 2, height),
+                [chip(drawing, &text, style).color(color), Token::note(text).color(color)],
+            );
         }
-    }
 
-    pub(super) fn symbol_gap(self) -> i64 {
-        if self.is_plain { 5 } else { 0 }
-    }
+        let mut base = Vec::new();
+        if has_unlikes {
+            let text = if unlikes == 0 { String::new() } else { format!("−{unlikes}") };
+            base.push(Token::note(text).bold().color(color).min_size(0, line(drawing)));
+        }
+        if surface == Surface::Screen && self.has_stacks() && height >= 78 {
+            base.push(Token::note(words::initial(NodeId(u8::try_from(slot).ok()?))).bold().color(color));
+        }
 
-    /// Formats a count. Likes have at most three characters, and become large only under the faulty merge that sums entries.
-    pub(super) fn count(self, count: u32) -> String {
-        if count > 99 && !self.is_plain { "99+".to_owned() } else { words::count(count) }
-    }
-
-    /// The value of a counter. Likes have at most four characters.
-    pub(super) fn total(self, state: &Payload) -> String {
-        match state.value(self.config.rules.kind) {
-            Value::Number(1_000..) if !self.is_plain => "999+".to_owned(),
-            Value::Number(number @ 0..) => number.to_string(),
-            Value::Number(number) => {
-                format!("−{}", self.count(u32::try_from(number.unsigned_abs()).unwrap_or(u32::MAX)))
+        let room = height - 4 - line(drawing) * units(base.len());
+        let heart = (room / i64::from(self.levels)).min(width - 2).min(30);
+        let full = heart * i64::from(self.levels);
+        let heart_style = if surface == Surface::Card { Style::Past } else { Style::Solid };
+        let pile = match likes {
+            _ if heart < 7 => vec![Token::note(words::count(likes)).bold().color(color)],
+            0 => vec![blank(full - 2), Token::block(heart * 2 / 3, 2).faded(true)],
+            _ if likes <= self.levels => {
+                let hearts = (0..likes).map(|_| icon(drawing, Icon::HEART, heart).style(heart_style));
+                [blank(full - heart * i64::from(likes))].into_iter().chain(hearts).collect()
             }
-            Value::Elements(_) => String::new(),
-        }
+            _ => {
+                vec![Token::chip(words::count(likes)).compact().scaled(90).style(style).min_size(heart, full)]
+            }
+        };
+        fit(drawing, (width, height), [Token::column([pile, base].concat()).gap(0).color(color)])
     }
 
-    fn chip(self, text: &str, style: Style) -> Token {
-        if self.is_dense { Token::text(text).bold() } else { Token::chip(text).style(style) }
+    /// One item of a cart: its icon, its tags or timestamp, and on a screen its name.
+    fn item(
+        &self,
+        drawing: &Drawing,
+        contents: Contents<'_>,
+        slot: usize,
+        trace: Option<&Trace>,
+        (width, height): Size,
+    ) -> Token {
+        let Contents { snapshot, before, surface, .. } = contents;
+        let (item, row) = (self.items[slot], line(drawing));
+        let is_present = trace.is_some_and(|trace| trace.is_present);
+
+        let mut rows = Vec::new();
+        if matches!(self.kind(), Kind::OrSet | Kind::LwwSet) && height >= row + 18 {
+            let earlier = before.map(|before| self.entry(before, slot));
+            // With three lanes or more, a card tags only the slots that changed.
+            let is_shown = self.config.replicas == 2 || earlier.as_ref() != Some(&self.entry(snapshot, slot));
+            let marks = trace.filter(|_| is_shown).and_then(|trace| {
+                let replaced = match &earlier {
+                    Some(Entry::Elements(traces)) if is_present => replaced_tag(traces.first(), trace),
+                    _ => None,
+                };
+                fit(drawing, (width - 2, row), self.marks(drawing, surface, trace, replaced))
+            });
+            rows.push(marks.unwrap_or_else(|| blank(row)));
+        }
+        if surface == Surface::Screen && height >= 76 {
+            let name =
+                Token::note(words::item(item)).color(if is_present { Color::Ink } else { Color::Gray });
+            rows.push(fit(drawing, (width - 4, row), [name]).unwrap_or_else(|| blank(row)));
+        }
+
+        let size = (height - 6 - (row + 2) * units(rows.len())).min(width - 4).min(drawing.pick(42, 34));
+        let symbol = icon(drawing, items::icon(item), size).color(Color::Gray);
+        let symbol = match (trace, surface) {
+            (None, Surface::Screen) => symbol.style(Style::Dashed),
+            (None, _) => Token::column([Token::block(3, 3).color(Color::Gray)]).min_size(0, size),
+            (Some(_), _) if !is_present => symbol.faded(true).slashed(),
+            (Some(_), Surface::Card) => symbol,
+            (Some(_), _) => symbol.color(Color::Ink),
+        };
+        Token::column([symbol].into_iter().chain(rows)).gap(2)
     }
 
-    fn list(self, entries: Vec<Token>) -> Token {
-        if entries.is_empty() {
-            return Token::note("empty");
+    /// An element's tags or timestamp, from the most to the least detailed form.
+    fn marks(&self, drawing: &Drawing, surface: Surface, trace: &Trace, replaced: Option<Dot>) -> Vec<Token> {
+        let style = match surface {
+            _ if !trace.is_present => Style::Dashed,
+            Surface::Card => Style::Outline,
+            Surface::Screen | Surface::Message => Style::Solid,
+        };
+        if let Some(stamp) = trace.stamp {
+            let time = clock::seconds(stamp.time, self.is_exact);
+            let forms = [chip(drawing, &format!("{time} s"), style), Token::note(time).bold()];
+            return forms.map(|form| form.color(color_of(stamp.dot))).into();
         }
-        Token::column(entries).gap(if self.is_dense { 0 } else { 3 })
+
+        let text = |tag: &Dot| Token::note(words::tag_name(*tag)).bold().color(color_of(*tag));
+        let chips =
+            trace.tags.iter().map(|tag| chip(drawing, &words::tag_name(*tag), style).color(color_of(*tag)));
+        let chips = Token::row(chips).gap(2);
+        let replacement = replaced
+            .map(|tag| Token::row([text(&tag).struck().faded(true), chips.clone()]).gap(drawing.pick(8, 4)));
+        let count = Token::note(format!("×{}", trace.tags.len()));
+        replacement
+            .into_iter()
+            .chain([chips, Token::row(trace.tags.iter().map(text)).gap(2), count])
+            .collect()
+    }
+
+    /// A timestamp, in the color of its writer. `None` stands for one that is still unknown.
+    pub(super) fn stamp(&self, drawing: &Drawing, time: Option<u64>) -> Token {
+        let text = time.map_or("?".to_owned(), |time| format!("{} s", clock::seconds(time, self.is_exact)));
+        Token::row([icon(drawing, clock::STAMP, drawing.pick(16, 12)), Token::text(text).bold().scaled(94)])
+            .gap(drawing.pick(4, 2))
+    }
+
+    /// The short name of an element.
+    pub(super) fn name(&self, element: Element) -> String {
+        if self.kind().is_register() { words::street(element) } else { words::item(element) }
+    }
+
+    /// The values of a register, or the words of an author's set.
+    fn list(&self, drawing: &Drawing, surface: Surface, traces: &[Trace], size: Size) -> Option<Token> {
+        let name = |trace: &Trace| {
+            let writer = trace.stamp.map(|stamp| stamp.dot).or(trace.tags.first().copied());
+            let name =
+                Token::text(self.name(trace.element)).bold().color(writer.map_or(Color::Ink, color_of));
+            if trace.is_present { name } else { name.color(Color::Gray).struck().faded(true) }
+        };
+        let marked = |trace: &Trace| {
+            Token::row([name(trace), self.marks(drawing, surface, trace, None).remove(0)]).gap(6)
+        };
+
+        let mut forms = Vec::new();
+        match traces {
+            [] => forms.push(Token::note("empty")),
+            [only] if self.kind() == Kind::LwwRegister => {
+                let color = color_of(only.stamp?.dot);
+                let stamp = self.stamp(drawing, Some(only.stamp?.time)).color(color);
+                if surface == Surface::Screen {
+                    let large = Token::column([name(only).scaled(150), stamp.clone().scaled(120)]).gap(0);
+                    let house = icon(drawing, HOUSE, drawing.pick(32, 24)).color(Color::Ink);
+                    forms.extend((!self.is_plain).then(|| Token::column([house, large.clone()]).gap(1)));
+                    forms.push(large);
+                }
+                let time = Token::note(clock::seconds(only.stamp?.time, self.is_exact)).color(color);
+                forms.extend([stamp, time].map(|mark| Token::column([name(only), mark]).gap(1)));
+            }
+            _ => {
+                let rows = Token::column(traces.iter().map(marked)).gap(2);
+                forms.extend((surface == Surface::Screen).then(|| rows.clone().scaled(125)));
+                forms.extend([
+                    rows,
+                    Token::column(traces.iter().map(name)).gap(0).scaled(if surface == Surface::Screen {
+                        135
+                    } else {
+                        100
+                    }),
+                ]);
+            }
+        }
+
+        let present = || traces.iter().filter(|trace| trace.is_present).map(name);
+        forms.push(Token::column(traces.iter().map(name)).gap(0).scaled(90));
+        if present().next().is_some() {
+            forms.extend([
+                Token::column(present()).gap(-3).scaled(90),
+                Token::row(present()).gap(8).scaled(90),
+            ]);
+        }
+        fit(drawing, size, forms)
     }
 }
 
-/// The element that an update added or wrote.
-pub(super) fn added(record: &Record) -> Option<Element> {
-    match record.request.update {
-        Update::Add(element) | Update::Write(element) => Some(element),
-        Update::Increment | Update::Decrement | Update::CountBy(..) | Update::Remove(_) => None,
-    }
+/// The tag that an addition replaced.
+fn replaced_tag(before: Option<&Trace>, after: &Trace) -> Option<Dot> {
+    before.filter(|before| before.is_present)?.tags.iter().copied().find(|tag| !after.tags.contains(tag))
+}
+
+/// The value that an update wrote to a register.
+pub(super) fn written(record: &Record) -> Option<Element> {
+    if let Update::Write(value) = record.request.update { Some(value) } else { None }
+}
+
+fn stamp_of(weight: Weight) -> Option<Stamp> {
+    if let Weight::Written(stamp, _) = weight { Some(stamp) } else { None }
 }
 
 /// The color of the replica that made an update.
@@ -443,11 +475,24 @@ pub(super) fn color_of(dot: Dot) -> Color {
     if dot.replica == SHARED_TAG || dot.number == 0 { Color::Gray } else { Color::nth(dot.replica.index()) }
 }
 
-/// The initial of the replica in a timestamp. Without tie-breaking, a timestamp names no replica.
-pub(super) fn writer(stamp: Stamp) -> Option<String> {
-    (stamp.dot != NO_TIE_BREAK).then(|| words::initial(stamp.dot.replica))
+/// The height of a line of small text.
+pub(super) fn line(drawing: &Drawing) -> i64 {
+    drawing.pick(18, 16)
 }
 
-fn seconds(stamp: Stamp) -> Token {
-    Token::text(format!("{} s", clock::seconds(stamp.time))).bold().scaled(90)
+/// An icon that is `size` units square.
+pub(super) fn icon(drawing: &Drawing, icon: Icon, size: i64) -> Token {
+    let natural = drawing.pick(24, 19);
+    Token::icon(icon).scaled((size * 100 + natural - 1) / natural)
+}
+
+/// A chip that is only as tall as its text.
+fn chip(drawing: &Drawing, text: &str, style: Style) -> Token {
+    let chip = Token::chip(text).compact().scaled(90).style(style).min_size(0, line(drawing));
+    let width = drawing.size_of(&chip).0 + drawing.pick(8, 5);
+    chip.min_size(width, line(drawing)).faded(style == Style::Dashed)
+}
+
+fn blank(height: i64) -> Token {
+    Token::row([]).min_size(0, height)
 }

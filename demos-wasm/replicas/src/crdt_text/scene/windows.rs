@@ -8,6 +8,9 @@ use demos_engine::sim::NodeId;
 const SWITCH_WIDTH: i64 = 104;
 const SWITCH_HEIGHT: i64 = 44;
 
+/// The number of characters that surely fit in the two lines of a narrow text box.
+const TWO_LINES: usize = 36;
+
 /// The areas of an editor's window.
 pub(super) struct Window {
     /// The left end of a short label.
@@ -30,6 +33,12 @@ pub(super) fn footer(drawing: &Drawing) -> Rect {
 
 fn is_pair(moment: &View<'_>) -> bool {
     moment.world.nodes().len() == 2
+}
+
+/// Whether the narrow text boxes grow to four lines. All of them do, so that equal texts look alike.
+fn has_long_text(moment: &View<'_>) -> bool {
+    let mut texts = moment.world.nodes().iter().map(|node| node.process.text());
+    texts.any(|text| text.chars().count() > TWO_LINES || text.lines().count() > 2)
 }
 
 /// The outline of a window. Two windows are stacked, so that their trees line up. Of three, the middle one leaves room
@@ -59,9 +68,10 @@ pub(super) fn draw(drawing: &mut Drawing, moment: &View<'_>, id: NodeId) -> Wind
     let mut status = (body.x + 8, body.y + drawing.pick(15, 13));
     let (text, switch, tree);
     if !drawing.is_wide() {
-        text = Rect::new(x, y + 1, width - SWITCH_WIDTH, 46);
+        let text_height = if has_long_text(moment) { 72 } else { 46 };
+        text = Rect::new(x, y + 1, width - SWITCH_WIDTH, text_height);
         switch = Rect::new(text.right(), y + 2, SWITCH_WIDTH, SWITCH_HEIGHT);
-        tree = Rect::new(x + 3, y + 48, width - 6, height - 44);
+        tree = Rect::new(x + 3, y + text_height + 2, width - 6, height - text_height + 2);
     } else if is_pair(moment) {
         text = Rect::new(x, y + 3, 250, height - SWITCH_HEIGHT - 1);
         switch = Rect::new(x + 4, text.bottom(), SWITCH_WIDTH, SWITCH_HEIGHT);

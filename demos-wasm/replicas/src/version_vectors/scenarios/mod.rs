@@ -14,7 +14,7 @@ use demos_engine::sim::{Intervention, NodeId};
 
 /// All guided runs. The first is the default.
 pub(super) const ALL: &[ScenarioOf<VersionVectors>] =
-    &[ANCESTOR, RECONCILIATION, LOST_UPDATE, EXPLOSION, RESURRECTION, PRUNING, FORGETFUL];
+    &[ANCESTOR, RECONCILIATION, LOST_UPDATE, EXPLOSION, RESURRECTION, PRUNING, FORGETFUL, REPLACE_OR_KEEP];
 
 pub(super) const S1: NodeId = NodeId(0);
 const S2: NodeId = NodeId(1);
@@ -209,7 +209,7 @@ const RESURRECTION_QUESTION: QuestionOf<VersionVectors> = Question {
         };
         Judgement::answer(
             place,
-            format!("After merging the versions that it read, your phone shows “{cart}”."),
+            format!("After taking the union of the carts that it read, your phone shows “{cart}”."),
         )
     },
 };
@@ -285,6 +285,41 @@ const ANCESTOR: ScenarioOf<VersionVectors> = Scenario {
         },
     ],
     ..Scenario::new("ancestor-or-conflict", "Ancestor or conflict?")
+};
+
+const REPLACE_OR_KEEP: ScenarioOf<VersionVectors> = Scenario {
+    questions: &[Question {
+        id: "what-is-kept",
+        text: "The phone removes the book. Then, during a partition, it adds milk via S1, and the laptop adds bread via S2. What does S1 store after they sync?",
+        ..ANCESTOR_QUESTION
+    }],
+    answer: "A version replaces another only if it is behind in no entry. If each is ahead in one, they are concurrent, and the servers keep both until a device merges them.",
+    requires: &[Options::mechanism.named("dotted"), Options::mechanism.named("per-server")],
+    opening: both_show_the_book,
+    cues: &[
+        BOOK_IS_ADDED,
+        BOOK_IS_READ,
+        silently(|_| vec![ask(1, Remove(Book), 1)]),
+        Cue::when(|now| siblings(now, S2).union().0.is_empty()).say(|_| {
+            "The phone removes the book, and S1 counts that write as A:2. The new vector is behind in no entry, so the empty cart replaces the old version."
+                .to_owned()
+        }),
+        Cue { when: is_synced, ..silently(both_read) },
+        silently(|_| [partition_servers(), vec![ask(1, Add(Milk), 1), ask(2, Add(Bread), 2)]].concat()),
+        then(nothing, |_| {
+            "During a partition, S1 stores the phone’s milk, and S2 stores the laptop’s bread. Each server increments its own entry."
+                .to_owned()
+        }),
+        silently(reconnect_servers),
+        Cue::when(|now| count(now) > 1).say(|_| {
+            "The partition heals, and S1 compares the vectors entry by entry. Each is ahead in one, so the versions are concurrent."
+                .to_owned()
+        }),
+        Cue::when(servers_agree).say(|_| "Both servers keep the two versions, which are called siblings.".to_owned()),
+    ],
+    id: "replace-or-keep",
+    title: "Replace it, or keep both?",
+    ..ANCESTOR
 };
 
 const RECONCILIATION: ScenarioOf<VersionVectors> = Scenario {
@@ -438,9 +473,9 @@ const EXPLOSION: ScenarioOf<VersionVectors> = Scenario {
     ..Scenario::new("sibling-explosion", "Taking turns on one cart")
 };
 
-const RESURRECTION: ScenarioOf<VersionVectors> = Scenario {
+pub(super) const RESURRECTION: ScenarioOf<VersionVectors> = Scenario {
     questions: &[RESURRECTION_QUESTION],
-    answer: "The writes were concurrent, so the server kept both carts. Their union has every item in either cart. It cannot tell a removed item from one never added, so the book returns. Amazon’s cart had the same problem (section 4.4 of the paper on its database, Dynamo).",
+    answer: "Neither write had seen the other, so the server kept both carts. Their union has every item in either cart. It cannot tell a removed item from one never added, so the book returns. Amazon’s cart had the same problem (section 4.4 of the paper on its database, Dynamo).",
     now_try: "The phone has now read both versions. Select −book to remove the book again. Does it stay out this time?",
     options: &[Options::mechanism.named("dotted")],
     opening: both_show_the_book,
@@ -460,18 +495,15 @@ const RESURRECTION: ScenarioOf<VersionVectors> = Scenario {
         ),
         // Reading gives each device a context that includes its own write.
         silently(both_read),
-        then(reconnect_servers, |now| {
-            format!(
-                "Each server has stored a different cart. {} Overnight, the partition heals.",
-                legend(now)
-            )
+        then(reconnect_servers, |_| {
+            "Each server has stored a different cart, as the two large cards show. Overnight, the partition heals.".to_owned()
         }),
         Cue {
             when: s1_is_synced,
             act: |_| vec![ask(1, Read, 1)],
             say: |now| {
                 format!(
-                    "The two versions are concurrent, so S1 keeps {}. The next morning, you open the cart on your phone.",
+                    "Neither cart is newer than the other, so S1 keeps {}. The next morning, you open the cart on your phone.",
                     if count(now) > 1 { "both" } else { "one" }
                 )
             },
@@ -479,7 +511,7 @@ const RESURRECTION: ScenarioOf<VersionVectors> = Scenario {
         then(nothing, |now| {
             let cart = siblings(now, C1).union();
             format!(
-                "Your phone merges the versions by taking their union and shows “{cart}”. A union does not preserve removals."
+                "Your phone merges the two carts by taking their union and shows “{cart}”. A union does not preserve removals."
             )
         }),
     ],

@@ -133,6 +133,11 @@ impl Graph<'_> {
         ghost.trace.versions().rfind(is_common)
     }
 
+    /// Whether the versions are on different servers, neither of which has seen the other's yet.
+    fn awaits_comparison(&self) -> bool {
+        matches!(self.comparison.outcome, Outcome::Unsynced(_)) && self.are_concurrent()
+    }
+
     /// Whether an entry of one side's vector counts a write that the other side lacks.
     fn leads(&self, side: usize, entry: usize) -> bool {
         let [own, other] = [side, 1 - side].map(|side| self.counters[side].get(entry));
@@ -251,7 +256,7 @@ impl Graph<'_> {
                 format!("{} {} {}", a.dot.unwrap_or(a.count), self.sign(entry), b.dot.unwrap_or(b.count))
             })
             .collect();
-        if !relations.is_empty() {
+        if !relations.is_empty() && !self.awaits_comparison() {
             drawing.describe(format!(
                 "Comparing “{first_cart}” with “{second_cart}”: {}",
                 relations.join(" and ")
@@ -336,11 +341,12 @@ impl Graph<'_> {
     fn ahead_label(&self, drawing: &Drawing, side: usize, entry: usize) -> Option<Token> {
         let is_wide = drawing.is_wide();
         let is_ahead = self.leads(side, entry) && !self.leads(1 - side, entry);
-        (is_wide && is_ahead).then(|| Token::text("ahead").bold())
+        (is_wide && is_ahead && !self.awaits_comparison()).then(|| Token::text("ahead").bold())
     }
 
     fn sign(&self, entry: usize) -> &'static str {
         match [0, 1].map(|side| self.leads(side, entry)) {
+            _ if self.awaits_comparison() => "?",
             [false, false] => "=",
             [true, false] => ">",
             [false, true] => "<",
@@ -353,7 +359,8 @@ impl Graph<'_> {
         let scale = if self.tokens.actors.len() == 2 { drawing.pick(250, 200) } else { 125 };
         let signs =
             self.counters[0].iter().take(self.counters[1].len()).enumerate().map(|(entry, counter)| {
-                let sign_color = if self.sign(entry) == "=" { Color::Gray } else { color(counter.actor) };
+                let sign_color =
+                    if matches!(self.sign(entry), "=" | "?") { Color::Gray } else { color(counter.actor) };
                 Token::text(self.sign(entry))
                     .bold()
                     .scaled(scale)
@@ -499,9 +506,13 @@ impl Graph<'_> {
             (Outcome::Kept(_, all), _) if !self.are_concurrent() => {
                 verdict(&format!("false conflict: {} kept", all.versions.len()), Color::Red)
             }
+            (Outcome::Kept(..), Some(item)) => verdict(&format!("union: removed {item} is back"), Color::Red),
             (_, Some(item)) => verdict(&format!("removed {item} is back"), Color::Red),
             // Without an anomaly, say what the servers have done so far.
             (Outcome::Pending, _) => None,
+            (Outcome::Kept(server, _), _) if !self.tokens.has_vectors => {
+                verdict(&format!("{} keeps both carts", notation::short_name(server)), Color::Ink)
+            }
             (Outcome::Kept(_, all), _) if all.versions.len() > 2 => {
                 verdict("concurrent: keep all", Color::Green)
             }
@@ -514,7 +525,8 @@ impl Graph<'_> {
             (Outcome::Merged(merged), _) => Some((self.merge_label(merged), Color::Green)),
             (Outcome::Replaced, _) => verdict("replaced", Color::Ink),
             (Outcome::Unsynced(server), _) => match [0, 1].map(is_ahead) {
-                [true, true] => verdict("concurrent: neither wins", Color::Ink),
+                _ if self.awaits_comparison() && !self.tokens.has_vectors => None,
+                [true, true] => verdict("not compared yet", Color::Gray),
                 [true, false] => ahead(comparison::holder(self.moment, self.comparison.first?)?),
                 [false, true] => ahead(server),
                 // The vectors show no difference, so use the true causal order.
@@ -533,12 +545,24 @@ impl Graph<'_> {
         };
 
         let contents = match self.comparison.outcome {
-            // Show the siblings' items, or their vector if they share one.
-            Outcome::Kept(_, all) if all.shared.is_empty() => {
+            // A device shows the union of the siblings that it has read.
+            Outcome::Kept(_, all) if self.returned.is_some() => {
                 Token::row(all.union().0.into_iter().map(item)).scaled(130)
             }
+            // Siblings are separate versions, so each has its own card. They may share one vector.
             Outcome::Kept(_, all) => {
-                Token::row(tokens.counters(&all.shared, None).iter().map(|counter| counter.token(true)))
+                let cards = [0, 1]
+                    .into_iter()
+                    .filter_map(|side| self.version(side))
+                    .filter(|_| all.versions.len() == 2);
+                let shared =
+                    tokens.counters(&all.shared, None).into_iter().filter(|_| !all.shared.is_empty());
+                Token::row(
+                    cards
+                        .map(|version| tokens.version(version))
+                        .chain(shared.map(|counter| counter.token(true))),
+                )
+                .gap(6)
             }
             Outcome::Lost if self.missing().0.is_empty() => Token::text(""),
             Outcome::Lost => {
@@ -558,8 +582,13 @@ impl Graph<'_> {
         };
 
         drawing.describe(&text);
+        for words in ["concurrent", "siblings", "union"].into_iter().filter(|_| verdict_color != Color::Ink) {
+            drawing.color_words(words, verdict_color);
+        }
         let label = Token::text(&text).bold().scaled(drawing.pick(140, 105));
         let wrapped_label = Token::text(text.replace(", ", ",\n").replace(": ", ":\n")).bold();
+        // A frame around siblings would make them look like one version.
+        let are_separate = matches!(self.comparison.outcome, Outcome::Kept(..)) && self.returned.is_none();
         // The alternatives, in order of preference. An empty text adds a gap at the end of a row.
         let boxes = [
             Token::row([contents.clone(), label.clone(), Token::text("")]).gap(7),
@@ -567,7 +596,7 @@ impl Graph<'_> {
             Token::column([contents.scaled(80), label.clone()]).gap(0),
             label,
         ]
-        .map(|token| token.framed().color(verdict_color).key("result"));
+        .map(|token| if are_separate { token } else { token.framed() }.color(verdict_color).key("result"));
         let room = Rect::new(0, 0, drawing.pick(560, 266), 60);
         Part::from(drawing.first_fit(room, boxes)).named("result")
     }

@@ -7,8 +7,9 @@ pub(super) mod tokens;
 mod traffic;
 
 use super::ghost::trace::Edit;
-use super::node::mechanism::{Item, Mechanism, Siblings};
+use super::node::mechanism::{Item, Mechanism, Siblings, Version};
 use super::node::{CartAction, Message};
+use super::scenarios::RESURRECTION;
 use super::{VersionVectors, request, requests};
 use demos_engine::figure::Moment;
 use demos_engine::order::in_order;
@@ -23,8 +24,14 @@ pub(super) fn draw(demo: &VersionVectors, moment: &View<'_>) -> Scene {
     // The vectors have an entry either for each client or for each server.
     let is_counted = |id: &NodeId| id.is_client() == demo.mechanism.is_counted_by_clients();
     let actors = moment.world.ids().filter(is_counted).collect();
-    let tokens =
-        Tokens { ghost: moment.ghost, mechanism: demo.mechanism, actors, is_plain: moment.names.is_own() };
+    let has_vectors = moment.log.scenario() != RESURRECTION.id || moment.log.shows_example();
+    let tokens = Tokens {
+        ghost: moment.ghost,
+        mechanism: demo.mechanism,
+        actors,
+        is_plain: moment.names.is_own(),
+        has_vectors,
+    };
 
     // Each server can add an entry to the compared vectors.
     let room = if demo.servers > 2 { 40 } else { 0 };
@@ -270,7 +277,14 @@ fn show_versions(drawing: &mut Drawing, tokens: &Tokens<'_>, id: NodeId, stored:
     let scales = [drawing.pick(125, 100), 100, 80, SCALE_MIN];
     fill(drawing, id, scales.map(cards), format!("{} carts", stored.versions.len()));
 
-    let versions = stored.versions.iter().map(notation::version).collect::<Vec<_>>().join(" and ");
+    let words = |version: &Version| {
+        if tokens.has_vectors {
+            notation::version(version)
+        } else {
+            format!("“{}”", notation::cart(&version.cart))
+        }
+    };
+    let versions = stored.versions.iter().map(words).collect::<Vec<_>>().join(" and ");
     let colon = if versions.is_empty() { "" } else { ": " };
     drawing.describe(format!("{id} has {}{colon}{versions}", stored.count()));
     if let Some(lost) = tokens.ghost.trace.lost(id).next_back() {

@@ -96,6 +96,8 @@ pub(super) struct Tokens<'a> {
     pub(super) actors: Vec<NodeId>,
     /// Whether items are words instead of icons, as in an author's own example.
     pub(super) is_plain: bool,
+    /// Whether vectors are drawn. The guided run about the union needs none, and comes before they are explained.
+    pub(super) has_vectors: bool,
 }
 
 impl Tokens<'_> {
@@ -142,7 +144,8 @@ impl Tokens<'_> {
 
     /// The entries of a vector, one for each actor.
     pub(super) fn counters(&self, vector: &VersionVector, dot: Option<Dot>) -> Vec<Counter> {
-        self.actors.iter().map(|&actor| Counter::of(actor, vector, dot)).collect()
+        let actors = self.actors.iter().filter(|_| self.has_vectors);
+        actors.map(|&actor| Counter::of(actor, vector, dot)).collect()
     }
 
     /// Returns a vector as a row of counts without the actors' names.

@@ -81,8 +81,10 @@ fn style(tokens: &Tokens<'_>, moment: &View<'_>, transit: &Sent<'_>, join: Join)
 
     MessageStyle::payload(match transit.message {
         Message::Put(put) => {
-            let has_context =
-                !put.context.is_empty() && tokens.actors.len() == 2 && transit.fate != Fate::Lost;
+            let has_context = tokens.has_vectors
+                && !put.context.is_empty()
+                && tokens.actors.len() == 2
+                && transit.fate != Fate::Lost;
             let context = has_context.then(|| tokens.vector(&put.context));
             let card = join([tokens.cart(&put.cart)].into_iter().chain(context).collect()).framed();
             card.key(put.write.to_string()).message_label("write")

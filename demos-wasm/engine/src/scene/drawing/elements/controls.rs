@@ -12,8 +12,9 @@ use crate::view::Html;
 
 /// The minimum width and height of a control, which suits a finger.
 pub(crate) const TARGET_SIZE: i64 = 44;
-/// The width of a switch without its label.
+/// The size of a switch without its label.
 const SWITCH_WIDTH: i64 = 36;
+const SWITCH_HEIGHT: i64 = 20;
 const START_OVER: &str = "Start over";
 
 /// What a token does when the reader uses it.
@@ -38,7 +39,8 @@ pub(crate) enum Control {
 pub(crate) enum ButtonStyle {
     Filled,
     Quiet,
-    Remove,
+    /// An outline without text, around the thing that the request changes.
+    Cover,
 }
 
 /// An area in which a drag can begin or end; see [`Drawing::drag_area`].
@@ -141,12 +143,32 @@ impl Part {
         self.with_button_style(ButtonStyle::Quiet, size)
     }
 
-    /// Makes a request's button transparent, to cover the item that it removes. It shows a small cross while it is
-    /// enabled. Not a stable interface.
+    /// Like [`Part::quiet_button`], but without text, to cover the thing that the request changes. Not a stable interface.
     #[doc(hidden)]
     #[must_use]
-    pub fn remove_button(self, size: (i64, i64)) -> Self {
-        self.with_button_style(ButtonStyle::Remove, size)
+    pub fn cover_button(self, size: (i64, i64)) -> Self {
+        self.with_button_style(ButtonStyle::Cover, size)
+    }
+
+    /// Names a button whose request varies, such as a toggle, so that it keeps the focus. Not a stable interface.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn button_key(mut self, key: String) -> Self {
+        if let Kind::Token(token) = &mut self.kind {
+            *token = token.clone().key(key);
+        }
+        self
+    }
+
+    /// Omits the label of a switch. Not a stable interface.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn bare_switch(mut self) -> Self {
+        if let Kind::Token(token) = &mut self.kind {
+            token.is_compact = true;
+            token.min_size = (SWITCH_WIDTH, SWITCH_HEIGHT);
+        }
+        self
     }
 
     fn with_button_style(mut self, new_style: ButtonStyle, size: (i64, i64)) -> Self {
@@ -225,7 +247,7 @@ impl Painter<'_> {
                 let (class, text) = match style {
                     ButtonStyle::Filled => ("request", label.as_str()),
                     ButtonStyle::Quiet => ("request outlined", label.as_str()),
-                    ButtonStyle::Remove => ("request remove", ""),
+                    ButtonStyle::Cover => ("request outlined", ""),
                 };
 
                 // The visible label comes first, for voice control. A disabled button would lose the focus.
@@ -233,7 +255,7 @@ impl Painter<'_> {
                 let detail = if label == *name { String::new() } else { format!(": {name}") };
                 put!(
                     element,
-                    "<button type=\"button\" class=\"{}\" data-do=\"request:{}:{}\" aria-label=\"{}{} ({})\" aria-disabled=\"{}\" tabindex=\"{}\">{}</button>",
+                    "<button type=\"button\" class=\"{}\" data-do=\"request:{}:{}\" aria-label=\"{}{} ({})\" aria-disabled=\"{}\">{}</button>",
                     class,
                     node.code(),
                     request,
@@ -241,11 +263,9 @@ impl Painter<'_> {
                     detail,
                     node,
                     !is_enabled,
-                    // Without its item, a Remove button is invisible.
-                    if text.is_empty() && !is_enabled { -1 } else { 0 },
                     text
                 );
-                format!("request {} {request}", node.code())
+                if token.has_key() { token.identity() } else { format!("request {} {request}", node.code()) }
             }
             Control::StartOver { node, request } => {
                 put!(
@@ -256,7 +276,7 @@ impl Painter<'_> {
                 format!("request {} {request}", node.code())
             }
             Control::Switch { node, is_on } => {
-                self.switch(*node, *is_on, &mut element);
+                self.switch(*node, *is_on, !token.is_compact, &mut element);
                 format!("switch {}", node.code())
             }
             Control::Label => return,
@@ -280,7 +300,7 @@ impl Painter<'_> {
     }
 
     /// Writes a node's online switch.
-    fn switch(&self, node: NodeId, is_on: bool, element: &mut Html) {
+    fn switch(&self, node: NodeId, is_on: bool, has_label: bool, element: &mut Html) {
         // The switch of a crashed node is off, and restarts it.
         let (command, label) = match self.context.node_status(node) {
             NodeStatus::Crashed => ("restart", "Crashed"),
@@ -294,7 +314,7 @@ impl Painter<'_> {
             node.code(),
             node,
             label == "Online",
-            label
+            if has_label { label } else { "" }
         );
     }
 

@@ -17,6 +17,7 @@ pub struct Line {
     weight: &'static str,
     is_dashed: bool,
     has_arrowhead: bool,
+    has_round_corners: bool,
     pub(crate) is_above_actors: bool,
     pub(crate) label: Option<Box<Token>>,
     pub(crate) ending: Option<Box<Token>>,
@@ -34,6 +35,7 @@ impl Line {
             weight: "",
             is_dashed: false,
             has_arrowhead: false,
+            has_round_corners: false,
             is_above_actors: false,
             label: None,
             ending: None,
@@ -81,6 +83,12 @@ impl Line {
         self
     }
 
+    /// Rounds the corners of a line that [continues](Self::then).
+    #[must_use]
+    pub fn rounded(self) -> Self {
+        Self { has_round_corners: true, ..self }
+    }
+
     /// Sets the color.
     #[must_use]
     pub fn color(self, color: Color) -> Self {
@@ -125,6 +133,17 @@ impl Line {
     }
 }
 
+/// The SVG path data of a line through at least two points, with rounded corners.
+fn rounded(points: &[Point]) -> String {
+    let (first, last) = (points[0], points[points.len() - 1]);
+    let mut data = format!("M{} {}", first.x, first.y);
+    for &[before, corner, after] in points.array_windows() {
+        let [from, to] = [before, after].map(|next| corner.step(next, (corner.distance(next) / 2).min(20)));
+        data.push_str(&format!("L{} {}Q{} {} {} {}", from.x, from.y, corner.x, corner.y, to.x, to.y));
+    }
+    format!("{data}L{} {}", last.x, last.y)
+}
+
 impl Painter<'_> {
     /// Marks a scrolling area for `motion.js`.
     pub(crate) fn scroll_area(&mut self, area: Rect, origin: Point) {
@@ -146,6 +165,7 @@ impl Painter<'_> {
         let data = match &line.path {
             Some(path) => path.data(),
             None if routes.len() == 1 => last.data(),
+            None if line.has_round_corners => rounded(&line.points),
             None => line.points.iter().fold("M".to_owned(), |data, at| format!("{data} {} {}", at.x, at.y)),
         };
         self.path(&class, line.color, &data);

@@ -20,6 +20,9 @@ pub enum Style {
     Soft,
     /// Diagonal stripes. Use them for an interval in which a node takes no steps.
     Hatched,
+    /// A neutral, opaque background with a thin border. Use it for a card that shows an earlier state. An icon gets a
+    /// paler fill.
+    Past,
 }
 
 #[derive(Debug, Clone)]
@@ -66,6 +69,7 @@ pub struct TokenData {
     pub(crate) is_compact: bool,
     pub(crate) is_round: bool,
     pub(crate) is_struck: bool,
+    pub(crate) is_slashed: bool,
     pub(crate) is_highlighted: bool,
     pub(crate) is_faded: bool,
     pub(crate) is_durable: bool,
@@ -104,6 +108,7 @@ impl Token {
             is_compact: false,
             is_round: false,
             is_struck: false,
+            is_slashed: false,
             is_highlighted: false,
             is_faded: false,
             is_durable: false,
@@ -237,7 +242,7 @@ impl Token {
     }
 
     /// Makes a chip only as wide as its text needs, so that more fit in a row. With a
-    /// [minimum height](Self::min_size), it has no padding of its own.
+    /// [minimum height](Self::min_size), it has no padding of its own. Nor has a compact [frame](Self::framed).
     #[must_use]
     pub fn compact(mut self) -> Self {
         self.is_compact = true;
@@ -263,6 +268,13 @@ impl Token {
     #[must_use]
     pub fn struck(mut self) -> Self {
         self.is_struck = true;
+        self
+    }
+
+    /// Draws a red diagonal across the token, for a thing that was removed.
+    #[must_use]
+    pub fn slashed(mut self) -> Self {
+        self.is_slashed = true;
         self
     }
 
@@ -325,7 +337,7 @@ impl Token {
             }
             Shape::Frame(inner) => inner.accessible_text(),
         };
-        if self.is_struck { format!("{words} (struck out)") } else { words }
+        if self.is_struck || self.is_slashed { format!("{words} (struck out)") } else { words }
     }
 }
 

@@ -74,7 +74,7 @@ impl Metrics {
             Shape::Column(parts) => transpose(self.sequence(parts, token.gap, scale, transpose)),
             Shape::Frame(inner) => {
                 let (width, height) = self.size(inner, scale);
-                let padding = self.icon(scale) * 2 / 3;
+                let padding = if token.is_compact { 0 } else { self.icon(scale) * 2 / 3 };
                 (width + padding, height + padding)
             }
         };
@@ -153,6 +153,10 @@ impl Painter<'_> {
         if token.is_faded {
             put!(self.html, "</g>");
         }
+        if token.is_slashed {
+            let slash = format!("M{} {}l{width} -{height}", rect.x, rect.bottom());
+            self.path("line", if outer.is_gray { Color::Gray } else { Color::Red }, &slash);
+        }
         if let Some((icon, color)) = token.badge {
             let size = self.metrics.pick(20, 16);
             // Place the badge lower in a narrow drawing, where it would otherwise cover the label above the token.
@@ -176,6 +180,9 @@ impl Painter<'_> {
                 let radius = if token.is_round { rect.height / 2 } else { font / 3 };
                 self.styled_rect(token.style, color, rect, radius);
                 self.text(text, center, inscription);
+            }
+            Shape::Icon(icon) if token.style == Style::Past => {
+                self.icon(*icon, "solid pale", color, center, rect.height)
             }
             Shape::Icon(icon) => self.icon(*icon, style_class(token.style), color, center, rect.height),
             Shape::Emblem(icon, text) => {
@@ -268,5 +275,6 @@ fn style_class(style: Style) -> &'static str {
         Style::Outline => "tint",
         Style::Dashed => "hollow dashed",
         Style::Soft | Style::Hatched => "soft",
+        Style::Past => "earlier",
     }
 }

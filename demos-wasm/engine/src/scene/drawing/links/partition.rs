@@ -172,8 +172,8 @@ fn groups<'a>(drawing: &'a Drawing, context: &DrawContext<'_>) -> Vec<Group<'a>>
         groups
     };
 
-    let actors: Group<'a> =
-        drawing.actors.iter().filter(|actor| context.hidden != Some(actor.node)).collect();
+    let needs_wall = |node| context.hidden != Some(node) && !drawing.marked_offline.contains(&node);
+    let actors: Group<'a> = drawing.actors.iter().filter(|actor| needs_wall(actor.node)).collect();
     let mut groups = components(&actors);
 
     let (clients, servers): (Group<'a>, Group<'a>) = actors.iter().partition(|actor| actor.node.is_client());

@@ -14,6 +14,8 @@ const IS_RECORDED: bool = cfg!(all(feature = "tools", not(target_arch = "wasm32"
 pub(crate) struct Geometry {
     /// Whether containers placed the drawing's contents.
     pub(crate) is_arranged: bool,
+    /// The nodes that the scene shows as offline, instead of walling them in.
+    pub(crate) marked_offline: Vec<NodeId>,
     pub(crate) areas: Vec<Area>,
     pub(crate) strokes: Vec<Stroke>,
     /// The center of each request's button.

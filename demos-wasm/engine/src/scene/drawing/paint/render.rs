@@ -83,10 +83,11 @@ impl Drawing {
 
         // Paint the front layer: predictions, the other messages, and floating labels.
         self.paint_predictions(&mut painter);
-        // Messages move only in free play, and even there, those that have ended in a diagram stay at rest.
+        // Messages move freely only in free play or on a direct path, and even there, those that have ended in a diagram stay at rest.
         let (moving, at_rest): (Vec<_>, Vec<_>) =
             network.routed_messages.iter().partition(|RoutedMessage { message, .. }| {
-                !context.log.is_guided && (message.is_in_flight() || !message.is_permanent(&context.log))
+                let is_free = !context.log.is_guided || message.style.head_start.is_some();
+                is_free && (message.is_in_flight() || !message.is_permanent(&context.log))
             });
         let mut traffic = Traffic::paint(self, &at_rest, &mut painter);
         traffic.trails.add(&dots.trails);
@@ -165,7 +166,11 @@ impl Drawing {
             obstacles: Vec::new(),
             captions: Vec::new(),
             regions: self.backdrops.iter().filter_map(region).collect(),
-            geometry: Geometry { is_arranged: self.is_arranged, ..Geometry::default() },
+            geometry: Geometry {
+                is_arranged: self.is_arranged,
+                marked_offline: self.marked_offline.clone(),
+                ..Geometry::default()
+            },
         }
     }
 
@@ -183,7 +188,7 @@ impl Drawing {
         match shape {
             Backdrop::Line(line) => line.is_above_actors,
             Backdrop::Region(rect, ..) => self.actors.iter().any(|actor| actor.body().encloses(*rect)),
-            Backdrop::Outline(..) | Backdrop::Area(..) | Backdrop::Scroll(..) => false,
+            _ => false,
         }
     }
 
@@ -399,6 +404,8 @@ impl Painter<'_> {
             Backdrop::Region(rect, color, style) => self.styled_rect(*style, *color, *rect, 3),
             Backdrop::Outline(data, color) => self.path("group", *color, data),
             Backdrop::Area(data, color) => self.path("wash", *color, data),
+            Backdrop::Band(rect, color) => self.rect("soft", *color, *rect, 8),
+            Backdrop::Stripes(rect) => self.path("hatch pale", Color::Gray, &rect.hatching(10)),
             Backdrop::Line(line) => self.line(line),
             Backdrop::Scroll(area, origin) => self.scroll_area(*area, *origin),
         }

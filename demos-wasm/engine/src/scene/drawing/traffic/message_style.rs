@@ -25,6 +25,9 @@ pub struct MessageStyle {
     pub(crate) is_fragment: bool,
     pub(crate) is_in_focus: Option<bool>,
     pub(crate) keeps_payload: bool,
+    /// For a message on a direct path, the thousandths of that path that it skips.
+    pub(crate) head_start: Option<i64>,
+    pub(crate) is_omitted: bool,
 }
 
 impl MessageStyle {
@@ -55,6 +58,8 @@ impl MessageStyle {
             is_fragment: false,
             is_in_focus: None,
             keeps_payload: false,
+            head_start: None,
+            is_omitted: false,
         }
     }
 
@@ -87,6 +92,21 @@ impl MessageStyle {
     #[must_use]
     pub fn between(self, from: impl Into<Point>, to: impl Into<Point>) -> Self {
         Self { ends: Some([from.into(), to.into()]), ..self }
+    }
+
+    /// Like [`MessageStyle::between`], for a scene that draws the arrows of delivered messages itself. The message passes
+    /// over anything, in guided runs too, and a routine one is a small dot without a path. It starts `head_start`
+    /// thousandths along the way, so that it is clear of its source at a pause. Not a stable interface.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn direct(self, from: Point, to: Point, head_start: i64) -> Self {
+        Self { head_start: Some(head_start), ..self.between(from, to) }
+    }
+
+    /// A lost message that isn't drawn, because the scene shows that one of its nodes is offline. Not a stable interface.
+    #[doc(hidden)]
+    pub fn omitted() -> Self {
+        Self { is_omitted: true, ..Self::routine() }
     }
 
     /// States whether a guided run's notes are about this message. A guided run omits a message that is out of focus.

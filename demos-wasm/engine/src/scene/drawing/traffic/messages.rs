@@ -50,7 +50,7 @@ impl Message {
 
     /// Whether the message stays after it has ended, as in a diagram where its position shows when it was sent.
     pub(crate) fn is_permanent(&self, log: &EventLog<'_>) -> bool {
-        self.ends.is_some() && (log.is_guided || self.style.ends.is_none())
+        self.ends.is_some() && self.style.head_start.is_none() && (log.is_guided || self.style.ends.is_none())
     }
 
     pub(crate) fn is_in_flight(&self) -> bool {

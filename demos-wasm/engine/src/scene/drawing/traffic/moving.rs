@@ -24,6 +24,8 @@ use crate::time::SimTime;
 use crate::view::Html;
 
 const DOT_SIZE: i64 = 14;
+/// The size of a dot on a direct path.
+const SMALL_DOT_SIZE: i64 = 10;
 /// The length of the trail behind a token.
 const TRAIL_LENGTH: i64 = 22;
 /// The maximum number of fragments that a stack shows.
@@ -70,7 +72,8 @@ impl<'a> PlacedMessage<'a> {
         let before_wall = wall_at.map_or(1_000, |wall| (wall - inset).max(0));
         let along = |share: i64| (inset + (1_000 - 2 * inset) * share / 1_000).min(before_wall);
         let (share, has_stopped) = traveled(&painter.context.log, routed);
-        let mut progress = along(share);
+        let head_start = message.style.head_start.unwrap_or(0);
+        let mut progress = along(head_start + (1_000 - head_start) * share / 1_000);
 
         if let Some(paused_at) = pause_of_receiver(painter.context, message) {
             // The token will wait for a long time, so it stops before it covers the node or its caption. If it had passed that
@@ -309,6 +312,9 @@ impl Drawing {
                 _ if top.has_stopped => painter.badge(Icon::CROSS, Color::Red, ORIGIN, CROSS_SIZE * 3 / 4),
                 Some(token) if is_delivered => painter.message_token(&token.clone().faded(true), color),
                 Some(token) => painter.message_token(token, color),
+                None if message.style.head_start.is_some() => {
+                    painter.message_dot(message, color, SMALL_DOT_SIZE)
+                }
                 None => painter.message_dot(message, color, DOT_SIZE),
             }
 
@@ -327,6 +333,11 @@ impl Painter<'_> {
     /// it has arrived.
     fn trail(&mut self, placed: &PlacedMessage<'_>, color: Color) {
         let (RoutedMessage { message, path, .. }, progress) = (placed.routed, placed.progress);
+        if message.style.head_start.is_some()
+            && (message.style.token.is_none() || message.fate == Fate::Delivered)
+        {
+            return;
+        }
         if message.fate == Fate::Delivered {
             self.path("line faint", color, &path.data());
             return self.arrowhead("line faint", color, path.last().control, path.last().to);

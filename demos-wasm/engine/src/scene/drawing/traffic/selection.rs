@@ -84,6 +84,7 @@ impl Drawing {
         }
 
         messages.retain(|message| match message.fate {
+            _ if message.style.is_omitted => false,
             // A hidden node's traffic would reveal its state. A guided run may show what its author has put in focus.
             fate if (fate == Fate::Lost || !context.log.is_guided)
                 && context.hides(message.from, message.to) =>
