@@ -1,5 +1,5 @@
-// Animates a drawing in real time. Only messages travel: any other token appears in place, and changes its place in the same frame
-// as its lines. The contents of a scrolling area move together.
+// Animates a drawing in real time. Only messages, and new tokens that have an origin, travel. Any other token appears in place, and
+// changes its place in the same frame as its lines. The contents of a scrolling area move together.
 
 /** A message that moves farther than this between two frames has jumped, and slides instead. In drawing units. */
 const TOKEN_JUMP = 16;
@@ -77,13 +77,13 @@ function animateTokens(figure) {
       const [last, now] = [positions.get(element), tokenPosition(scroll ?? element.getAttribute("transform")) ?? [0, 0]];
       positions.set(element, now);
       if (viewBox !== previous || reducedMotion.matches) continue;
-      const isMessage = element.matches(".message");
-      const offset = (last ?? tokenPosition((isMessage && source) || null))?.map((from, axis) => from - now[axis]);
+      const travels = !last || element.matches(".message");
+      const offset = (last ?? tokenPosition(source ?? null))?.map((from, axis) => from - now[axis]);
       // A new token is visible from its first frame, so that no line points at a hole.
       if (!offset) element.animate([{ offset: 0, opacity: 0.4 }], 200);
       // Scrolling comes last, so that it overrides the appearance of new tokens.
       else if (scroll && offset.some(Boolean)) queueMicrotask(() => scrollContents(element, offset));
-      else if (isMessage && Math.hypot(...offset) > TOKEN_JUMP) slideFrom(element, offset);
+      else if (travels && Math.hypot(...offset) > TOKEN_JUMP) slideFrom(element, offset);
     }
   };
   update();

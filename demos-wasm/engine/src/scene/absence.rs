@@ -3,7 +3,8 @@
 use std::ops::Range;
 
 use super::EventLog;
-use crate::sim::{Intervention, NodeId};
+use crate::order::in_order;
+use crate::sim::{Intervention, NodeId, Roster};
 
 /// A stretch of a run in which a node couldn't exchange messages. Not a stable interface.
 #[doc(hidden)]
@@ -21,69 +22,44 @@ impl Absence {
     pub const OFFLINE: &'static str = "offline";
 }
 
+/// The number of ended absences that are reported, which is more than a scene has room for.
+const ENDED_MAX: usize = 12;
+
 /// What the interventions so far have done to one node.
 #[derive(Clone, Default)]
 struct Standing {
-    /// The nodes that it can't send to.
-    unreachable: Vec<NodeId>,
+    /// A bit for each node that it can't send to, by position in the roster.
+    unreachable: u128,
     isolated_since: Option<usize>,
     /// Whether it is isolated because it left, and not because all the others did.
     has_left: bool,
     stopped_since: Option<(usize, &'static str)>,
 }
 
+/// A replay of a run's faults.
+struct Replay {
+    roster: Roster,
+    standings: Vec<Standing>,
+    ended: Vec<Absence>,
+}
+
 impl EventLog<'_> {
-    /// The absences of all nodes, with the ongoing ones last. Not a stable interface.
+    /// The latest absences that have ended, followed by the ongoing ones. Not a stable interface.
     #[doc(hidden)]
     pub fn absences(&self) -> Vec<Absence> {
-        let roster = self.scheduler.links().roster;
-        let nodes = Vec::from_iter(roster.ids());
-        let mut standings = vec![Standing::default(); nodes.len()];
-        let mut absences = Vec::new();
-
-        for action in self.interventions.iter().filter(|it| !matches!(it.what, Intervention::Request(..))) {
-            // Of the nodes that a partition isolates, those outside its first group have left.
-            let group = |id| match action.what {
-                Intervention::Partition(groups) => groups.of(roster.position(id)),
-                _ => 0,
-            };
-            for node in crate::order::in_order(roster.ids(), |id| usize::from(group(*id) == 0)) {
-                let departures = standings.iter().filter(|standing| standing.has_left).count();
-                let standing = &mut standings[roster.position(node)];
-                standing.follow_links(node, action.what, &nodes, &group);
-
-                if standing.unreachable.len() + 1 < nodes.len() {
-                    if let Some(start) = standing.isolated_since.take()
-                        && std::mem::take(&mut standing.has_left)
-                    {
-                        absences.push(Absence { node, reason: Absence::OFFLINE, steps: start..action.step });
-                    }
-                } else if standing.isolated_since.is_none() {
-                    standing.isolated_since = Some(action.step);
-                    standing.has_left = departures + 1 < nodes.len();
-                }
-
-                let stop = match action.what {
-                    Intervention::Crash(id) | Intervention::PowerFailure(id) if id == node => Some("crashed"),
-                    Intervention::Pause(id) if id == node => Some("paused"),
-                    Intervention::Restart(id) | Intervention::Resume(id) if id == node => None,
-                    _ => continue,
-                };
-                if let Some((start, reason)) = standing.stopped_since {
-                    absences.push(Absence { node, reason, steps: start..action.step });
-                }
-                standing.stopped_since = stop.map(|reason| (action.step, reason));
-            }
+        let links = self.scheduler.links();
+        let roster = links.roster;
+        let mut replay =
+            Replay { roster, standings: vec![Standing::default(); roster.len()], ended: Vec::new() };
+        for action in self.interventions {
+            replay.apply(action.what, action.step);
         }
+        let mut absences = replay.ended.split_off(replay.ended.len().saturating_sub(ENDED_MAX));
 
         // The present must agree with the switches.
         let has_switches = self.view.shows_controls || !self.view.switched_off.is_empty();
-        for (node, standing) in nodes.into_iter().zip(standings) {
-            let is_offline = if has_switches {
-                self.view.is_offline(self.scheduler.links(), node)
-            } else {
-                standing.has_left
-            };
+        for (node, standing) in roster.ids().zip(replay.standings) {
+            let is_offline = if has_switches { self.view.is_offline(links, node) } else { standing.has_left };
             let offline =
                 standing.isolated_since.filter(|_| is_offline).map(|start| (start, Absence::OFFLINE));
             for (start, reason) in [offline, standing.stopped_since].into_iter().flatten() {
@@ -94,22 +70,55 @@ impl EventLog<'_> {
     }
 }
 
-impl Standing {
-    /// Applies an intervention to the links from `node`. `group` gives a node's side in a partition.
-    fn follow_links(
-        &mut self,
-        node: NodeId,
-        what: Intervention,
-        nodes: &[NodeId],
-        group: &dyn Fn(NodeId) -> u8,
-    ) {
-        for &other in nodes {
-            let is_cut = what == Intervention::Cut(node, other) || group(node) != group(other);
-            if is_cut && !self.unreachable.contains(&other) {
-                self.unreachable.push(other);
-            } else if what == Intervention::Heal || what == Intervention::Mend(node, other) {
-                self.unreachable.retain(|known| *known != other);
+impl Replay {
+    fn apply(&mut self, what: Intervention, step: usize) {
+        let roster = self.roster;
+        let bit = |id| 1u128 << (roster.position(id) % 128);
+        match what {
+            Intervention::Cut(from, to) => self.change_links(from, step, &|cut| cut | bit(to)),
+            Intervention::Mend(from, to) => self.change_links(from, step, &|cut| cut & !bit(to)),
+            Intervention::Heal => roster.ids().for_each(|id| self.change_links(id, step, &|_| 0)),
+            Intervention::Partition(groups) => {
+                let group = |id| groups.of(roster.position(id));
+                // If a partition isolates every node, the one in its first group has stayed, so it comes last.
+                for id in in_order(roster.ids(), |id| usize::from(group(*id) == 0)) {
+                    let others: u128 = roster.ids().filter(|other| group(*other) != group(id)).map(bit).sum();
+                    self.change_links(id, step, &|cut| cut | others);
+                }
             }
+            Intervention::Crash(id) | Intervention::PowerFailure(id) => self.stop(id, step, Some("crashed")),
+            Intervention::Pause(id) => self.stop(id, step, Some("paused")),
+            Intervention::Restart(id) | Intervention::Resume(id) => self.stop(id, step, None),
+            _ => {}
+        }
+    }
+
+    fn change_links(&mut self, node: NodeId, step: usize, change: &dyn Fn(u128) -> u128) {
+        let others = self.roster.len() - 1;
+        let departures = self.standings.iter().filter(|standing| standing.has_left).count();
+        let standing = &mut self.standings[self.roster.position(node)];
+        standing.unreachable = change(standing.unreachable);
+
+        let is_isolated = standing.unreachable.count_ones() as usize >= others;
+        match standing.isolated_since {
+            None if is_isolated => {
+                (standing.isolated_since, standing.has_left) = (Some(step), departures < others)
+            }
+            Some(start) if !is_isolated => {
+                if standing.has_left {
+                    self.ended.push(Absence { node, reason: Absence::OFFLINE, steps: start..step });
+                }
+                (standing.isolated_since, standing.has_left) = (None, false);
+            }
+            _ => {}
+        }
+    }
+
+    /// Ends a node's crash or pause, and begins another for `reason`.
+    fn stop(&mut self, node: NodeId, step: usize, reason: Option<&'static str>) {
+        let since = &mut self.standings[self.roster.position(node)].stopped_since;
+        if let Some((start, reason)) = std::mem::replace(since, reason.map(|reason| (step, reason))) {
+            self.ended.push(Absence { node, reason, steps: start..step });
         }
     }
 }

@@ -91,7 +91,7 @@ pub(crate) struct Cards(pub Vec<Card>);
 
 impl Cards {
     pub(crate) fn get(&self, serial: Serial) -> Option<&Card> {
-        self.0.iter().find(|card| card.serial == serial)
+        self.0.binary_search_by_key(&serial, |card| card.serial).ok().map(|index| &self.0[index])
     }
 
     /// The newest column, or −1 if there is none.

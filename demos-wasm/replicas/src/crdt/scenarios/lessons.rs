@@ -73,7 +73,11 @@ pub(crate) const LOST_WRITE: ScenarioOf<Crdt> = Scenario {
             "The fast clock stamped Old St with 2 s, a time that the phone’s clock has not reached yet."
                 .to_owned()
         }),
-        Cue::immediately().act(|_| vec![update(PHONE, Update::Write(NEW_ROAD)), sync(PHONE)]),
+        Cue::immediately().act(|now| {
+            // A write that is lost at once ends the run, and any other has to reach the laptop.
+            let write = update(PHONE, Update::Write(NEW_ROAD));
+            if lacks(now, DisabledRule::ClockAlone) { vec![write] } else { vec![write, sync(PHONE)] }
+        }),
         Cue::when(|now| has(now, PHONE, NEW_ROAD) == has(now, LAPTOP, NEW_ROAD)).say(which_address),
     ],
 };
@@ -193,15 +197,20 @@ pub(crate) const REPAIRED_CART: ScenarioOf<Crdt> = Scenario {
         }),
         Cue::immediately().act(|_| vec![Intervention::Heal, sync(LAPTOP), sync(PHONE)]).say(|now| {
             let tagged = "The devices exchange carts. The phone’s says that P1 and P2 were removed, but nothing about L1.";
-            by_type(now, tagged, "The devices exchange carts. The phone’s has a tombstone for each item.")
+            by_type(now, tagged, "The phone is back online. Its cart has a tombstone for each item.")
         }),
-        Cue::when(|now| now.world.flights().len() == 1).say(|now| {
+        Cue::when(has_resolved_conflict).say(|now| {
             let tagged = "The phone removed the book’s tag, P1, but it never saw the milk’s new tag, L1.";
             by_type(now, tagged, "A tombstone always wins, so the merge removes both items.")
         }),
         Cue::when(|now| has_synced(now, 5)).say(what_remains),
     ],
 };
+
+/// Whether a device has merged the other's cart. Without tags, the laptop's has no news.
+fn has_resolved_conflict(now: &Now<'_>) -> bool {
+    seen_count(now, LAPTOP) == 5 || (kind(now) == Kind::OrSet && seen_count(now, PHONE) == 5)
+}
 
 fn by_type(now: &Now<'_>, with_tags: &str, without: &str) -> String {
     if kind(now) == Kind::OrSet { with_tags } else { without }.to_owned()

@@ -6,9 +6,6 @@ use crate::crdt::ghost::history::{Card, Cause};
 use crate::crdt::node::kind::{DisabledRule, Kind, Replication};
 use demos_engine::scene::drawing::{Color, Rect, Token};
 
-/// The number of bands whose labels fit in the gap.
-const BANDS_MAX: usize = 3;
-
 /// How a merge decided one slot.
 struct Verdict {
     reason: String,
@@ -19,7 +16,8 @@ struct Verdict {
 }
 
 impl<'a> Picture<'a> {
-    /// The latest visible pair of cards in one column that a merge has combined, with that merge and their index.
+    /// The latest visible pair of neighboring cards in one column that a merge has combined, with that merge and their
+    /// index.
     fn compared(&self) -> Option<([&'a Card; 2], &'a Card, i64)> {
         let window = self.window;
         window.cards.0.iter().rev().find_map(|merge| {
@@ -29,13 +27,14 @@ impl<'a> Picture<'a> {
                 |card: &&Card| card.replica == merge.replica && card.after == merge.before && card.is_state();
             let own = window.cards.0.iter().filter(is_own).find(|card| card.column == sent.column)?;
             let pair = if own.replica < sent.replica { [own, sent] } else { [sent, own] };
-            Some((pair, merge, window.index(own)?))
+            let are_neighbors = own.replica.0.abs_diff(sent.replica.0) == 1;
+            are_neighbors.then_some((pair, merge, window.index(own)?))
         })
     }
 
     pub(super) fn comparison(&mut self) {
         let (layout, renderer, window) = (self.layout, self.renderer, self.window);
-        if !layout.is_pair() || renderer.config.replication == Replication::Operation {
+        if layout.lanes.len() > 3 || renderer.config.replication == Replication::Operation {
             return;
         }
         let Some((pair, merge, index)) = self.compared() else { return };
@@ -52,12 +51,13 @@ impl<'a> Picture<'a> {
                 [pair[0], pair[1], merge].map(|card| renderer.entry(&card.after, slot));
             Some((slot, self.verdict(slot, [&upper, &lower], &merged)?))
         }));
-        if window.cards.0.iter().any(crosses) || verdicts.len() > BANDS_MAX {
+        if window.cards.0.iter().any(crosses) {
             return;
         }
 
         let [upper, lower] = pair.map(|card| layout.card(card.replica, index));
-        let gap = lower.y - upper.bottom();
+        let (gap, label_height) = (lower.y - upper.bottom(), 2 * line(&self.drawing) + 5);
+        let has_labels = label_height * units(verdicts.len()) <= gap;
         for (position, (slot, Verdict { reason, outcome, color, winners })) in verdicts.iter().enumerate() {
             let cell = renderer.slot_area(upper, Surface::Card, *slot);
             self.drawing
@@ -69,11 +69,18 @@ impl<'a> Picture<'a> {
             let lines = [Token::note(reason), Token::note(*outcome).bold()].map(|text| text.color(*color));
             let text = Token::column(lines).gap(-1);
             let width = self.drawing.size_of(&text).0 + self.drawing.pick(14, 8);
-            let label = text.framed().compact().color(*color).min_size(width, 2 * line(&self.drawing) + 6);
+            let label = text.framed().compact().color(*color).min_size(width, label_height);
             // Arrows leave the cards' right corners.
-            let x = cell.center().x.max(upper.x + width / 2).min(upper.right() - 4 - width / 2);
+            let x = cell
+                .center()
+                .x
+                .max(upper.x + width / 2)
+                .min(upper.right() - 4 - width / 2)
+                .max(width / 2 + 1);
             let y = upper.bottom() + gap * (2 * units(position) + 1) / (2 * units(verdicts.len()));
-            self.put(label, (x, y));
+            if has_labels {
+                self.put(label, (x, y));
+            }
 
             let subject = match renderer.items.get(*slot) {
                 Some(item) => renderer.name(*item),
@@ -110,15 +117,20 @@ impl<'a> Picture<'a> {
             }
             (_, Entry::Elements(traces)) => {
                 let is_kept = |trace: &Trace| trace.is_present;
+                let time = |entry: &Entry| match entry {
+                    Entry::Elements(traces) => Some(traces.first()?.stamp?.time),
+                    Entry::Stack(..) => None,
+                };
+                let rule = if time(entries[0]) == time(entries[1]) { "tie-break" } else { "timestamp" };
                 let (reason, outcome) = match (rules.kind, &traces[..]) {
-                    (Kind::LwwRegister, _) => ("timestamp", "wins"),
+                    (Kind::LwwRegister, _) => (rule, "wins"),
                     (Kind::MvRegister, [_, _, ..]) => ("concurrent", "both kept"),
                     (Kind::OrSet, [only]) if is_kept(only) && rules.lacks(DisabledRule::NoContext) => {
                         ("union", "kept")
                     }
                     (Kind::OrSet, [only]) if is_kept(only) => ("new tag", "kept"),
                     (Kind::OrSet, [_]) => ("seen tag", "removed"),
-                    (Kind::LwwSet, [only]) => ("timestamp", if is_kept(only) { "kept" } else { "removed" }),
+                    (Kind::LwwSet, [only]) => (rule, if is_kept(only) { "kept" } else { "removed" }),
                     (Kind::GSet | Kind::TwoPhaseSet, [only]) if is_kept(only) => ("union", "kept"),
                     (Kind::TwoPhaseSet, [_]) => ("tombstone", "removed"),
                     _ => return None,

@@ -3,7 +3,7 @@
 use super::clock;
 use super::state::{Entry, Renderer, written};
 use crate::crdt::ghost::history::{Card, Cause, Snapshot};
-use crate::crdt::node::kind::Update;
+use crate::crdt::node::kind::{Effect, Update};
 use crate::crdt::node::words;
 
 /// What a card's device did, such as “adds 2 likes”. It is empty for a merge, whose arrow says that.
@@ -34,6 +34,7 @@ pub(super) fn short_caption(renderer: &Renderer<'_>, card: &Card) -> String {
             (Update::Remove(item), 1) => format!("− {}", renderer.name(item)),
             (Update::Increment, _) if !is_mixed => format!("+{count}"),
             (Update::Decrement, _) if !is_mixed => format!("−{count}"),
+            (Update::CountBy(half, amount), 1) => words::effect(&Effect::CountBy(half, amount)),
             _ => format!("{count} updates"),
         },
         Cause::LostWrite(_) => "lost".to_owned(),

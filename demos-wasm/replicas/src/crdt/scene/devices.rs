@@ -67,10 +67,14 @@ impl Picture<'_> {
         let row = lane.body.center().y + outward * (lane.body.height / 2 + 13);
         let right = 2 * lane.body.center().x - lane.end;
 
-        let name = Token::text(id.to_string()).bold().color(self.drawing.color_of(id));
+        let wrapped =
+            moment.names.wrapped(id).filter(|_| self.drawing.is_wide() && self.layout.lanes.len() <= 3);
+        let name =
+            Token::text(wrapped.unwrap_or_else(|| id.to_string())).bold().color(self.drawing.color_of(id));
         let switch_y = lane.y + if has_stamps { -12 } else { 10 };
         let name = if self.drawing.is_wide() {
-            self.put(name, (SIDE_X, switch_y - 25))
+            let height = self.drawing.size_of(&name).1;
+            self.put(name, (SIDE_X, switch_y - 15 - height / 2))
         } else {
             self.put(name.align(Align::Start), (lane.end + 2, row))
         };
@@ -86,9 +90,14 @@ impl Picture<'_> {
         let warning = clock::warning(&self.drawing, moment, id, self.drawing.pick(88, 56));
         let running = clock::running(&self.drawing, moment, id);
         if self.drawing.is_wide() && has_stamps {
-            let offer = has_controls.then(|| Token::note(format!("add {} s", FAST_SKEW / 1_000)));
+            if has_controls && warning.is_none() {
+                self.drawing.put(
+                    Token::note(format!("add {} s", FAST_SKEW / 1_000)).for_buttons(),
+                    (SIDE_X, switch_y + 49),
+                );
+            }
             let lines =
-                Token::column([running, warning.or(offer).unwrap_or_else(|| Token::note(" "))]).gap(0);
+                Token::column([running, warning.unwrap_or_else(|| Token::row([]).min_size(0, 18))]).gap(0);
             let lines = lines.min_size(94, TARGET + 8).key(format!("clock {id}"));
             self.put(
                 if has_controls { clock::button(moment, id, lines) } else { lines },

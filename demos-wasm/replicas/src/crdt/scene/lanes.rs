@@ -157,7 +157,11 @@ impl Picture<'_> {
         let selection = Selection { card: card.serial, ..self.window.selection };
         let token = token.key(format!("card {}", card.serial.0)).selectable(selection.key(), &sentence);
         let is_selected = self.window.selection.card == card.serial;
-        self.put(token.highlighted(is_selected), area.center());
+        // An update changes the screen, and its card then slides out of it.
+        let is_new = card.source().is_none()
+            && self.window.step(card.serial) >= self.moment.log.records().len().saturating_sub(2);
+        let origin = is_new.then(|| self.layout.lane(card.replica).body.center());
+        self.put(token.highlighted(is_selected).arriving_from(origin), area.center());
         self.drawing.describe(sentence);
     }
 

@@ -49,12 +49,17 @@ impl Layout {
             _ => drawing.pick((52, 108, 72, 54), (62, 110, 60, 48)),
         };
         let grid = |card, first, pitch, columns| Grid { card, first, pitch, columns };
+        // An author's words and amounts are wider than icons, so they get fewer columns, and wider cards and screens.
+        let has_words = moment.names.is_own() && lesson.is_none();
         let grid = match lesson {
+            None if has_words => {
+                drawing.pick(grid((116, card_height), 102, 134, 3), grid((94, card_height), 74, 104, 1))
+            }
             None => drawing.pick(grid((100, card_height), 98, 124, 4), grid((62, card_height), 60, 72, 2)),
             Some(Lesson::LostWrite) => drawing.pick(grid((108, 68), 78, 130, 4), grid((64, 52), 36, 72, 3)),
             Some(Lesson::LikesTwice) => drawing.pick(grid((112, 84), 60, 146, 4), grid((54, 62), 28, 59, 4)),
             Some(Lesson::RepairedCart) => {
-                drawing.pick(grid((140, 84), 84, 200, 3), grid((88, 66), 46, 100, 2))
+                drawing.pick(grid((140, 84), 84, 200, 3), grid((98, 66), 51, 103, 2))
             }
         };
 
@@ -64,11 +69,16 @@ impl Layout {
                 moment.names.is_renamed(id) || (count > 3 && SILHOUETTES[id.index()] == Silhouette::Phone);
             let silhouette = if is_plain { Silhouette::Tablet } else { SILHOUETTES[id.index()] };
             let screen = match (lesson, silhouette) {
+                _ if has_words => (drawing.pick(252, 164), screen_height),
                 (None, _) => (drawing.pick(164, 132), screen_height),
                 (Some(_), Silhouette::Phone) => drawing.pick((128, 148), (94, 104)),
                 (Some(_), _) => (drawing.pick(164, 96), screen_height),
             };
-            let x = drawing.pick(672, if lesson.is_some() { 296 } else { 275 });
+            let x = match lesson {
+                None if has_words => drawing.pick(622, 256),
+                None => drawing.pick(672, 275),
+                Some(_) => drawing.pick(672, 296),
+            };
             Lane::around(silhouette, Point { x, y: top + pitch * units(id.index()) }, screen)
         };
 
@@ -85,7 +95,7 @@ impl Layout {
         &self.lanes[id.index()]
     }
 
-    /// Whether there are only two lanes, whose gap has room to show the reason for a merge.
+    /// Whether there are only two lanes, which leaves a wide gap between them.
     pub(super) fn is_pair(&self) -> bool {
         self.lanes.len() == 2
     }

@@ -153,10 +153,10 @@ impl Picture<'_> {
         ));
     }
 
-    /// Whether the gap shows the writes by timestamp. With causal timestamps, they would be a millisecond apart.
+    /// Whether the gap shows the writes by timestamp. With causal timestamps, the two would be a millisecond apart.
     pub(super) fn has_timestamp_strip(&self) -> bool {
         matches!(self.playing(), Some((Lesson::LostWrite, 1..)))
-            && self.renderer.config.rules.lacks(DisabledRule::ClockAlone)
+            && (self.renderer.config.rules.lacks(DisabledRule::ClockAlone) || self.window.planned.is_some())
     }
 
     /// Draws a second axis, on which the fast clock carries the first write beyond the second.
@@ -166,7 +166,8 @@ impl Picture<'_> {
         let y = (layout.lane(LAPTOP).body.bottom() + layout.lane(PHONE).body.y) / 2;
         let height = self.drawing.pick(34, 28);
         // One second is two columns, which puts each write above or below the time at which it was made.
-        let at = |time: u64| Point { x: layout.x(0) + 2 * layout.grid.pitch * time.cast_signed() / 1_000, y };
+        let at =
+            |time: u64| Point { x: layout.x(0) + 2 * layout.grid.pitch * (time / 100).cast_signed() / 10, y };
         let skew = u64::from(FAST_SKEW.unsigned_abs());
         let chip = |name: String, time: u64| {
             Token::chip(format!("{name}  {} s", clock::seconds(time, false))).scaled(94)
@@ -191,7 +192,7 @@ impl Picture<'_> {
         self.put(Token::note("0 s").bold().color(laptop).align(Align::End), start.offset(-9, 0));
         let winner = chip(name, write.request.clock).color(laptop);
         let overhang =
-            (stamped.x + self.drawing.size_of(&winner).0 / 2 + 4 - self.drawing.bounds().width).max(0);
+            (stamped.x + self.drawing.size_of(&winner).0 / 2 + 7 - self.drawing.bounds().width).max(0);
         let winner = self.put(winner, stamped.offset(-overhang, 0));
 
         let rise = self.drawing.pick(30, 24);

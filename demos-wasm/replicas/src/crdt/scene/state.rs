@@ -11,7 +11,7 @@ use crate::crdt::ghost::meaning::Record;
 use crate::crdt::node::Config;
 use crate::crdt::node::context::Dot;
 use crate::crdt::node::kind::{DisabledRule, Kind, Replication, SHARED_TAG, Update};
-use crate::crdt::node::payload::{Element, Half, Payload, Slot, Stamp, Subject, Value, Weight, insert};
+use crate::crdt::node::payload::{Element, Half, Slot, Stamp, Subject, Value, Weight, insert};
 use crate::crdt::node::words;
 use crate::crdt::scenarios::lessons::{BOOK, MILK};
 use demos_engine::scene::drawing::{Color, Drawing, Icon, Rect, Style, Token};
@@ -104,31 +104,33 @@ impl<'a> Renderer<'a> {
         others.retain(|item| !items.contains(item) && !is_plain);
         items.extend(others);
 
+        let present = Vec::from_iter(moment.world.ids().map(|id| history.present(id)));
         let mut times = Vec::new();
-        let mut note_times = |state: &Payload| {
-            times.extend(state.slots().iter().filter_map(|(_, weight)| Some(stamp_of(*weight)?.time)));
-        };
-        moment.world.ids().for_each(|id| note_times(&history.present(id).state));
-        window.visible().for_each(|(card, _)| note_times(&card.after.state));
+        for snapshot in present.iter().chain(window.visible().map(|(card, _)| &card.after)) {
+            for stamp in snapshot.state.slots().iter().filter_map(|(_, weight)| stamp_of(*weight)) {
+                if !times.contains(&stamp.time) {
+                    times.push(stamp.time);
+                }
+            }
+        }
         for (card, _) in window.visible() {
             if let Cause::LostWrite(write) = &card.cause {
                 times.push(write.request.clock);
             }
         }
-        let is_exact =
-            times.iter().any(|one| times.iter().any(|other| one != other && one / 100 == other / 100));
+        let look_equal = |one: &u64| times.iter().any(|other| one != other && one / 100 == other / 100);
 
-        let tallest = |id| {
-            history
-                .present(id)
-                .state
-                .slots()
-                .iter()
-                .map(|(slot, _)| history.present(id).state.count(*slot))
-                .max()
-        };
-        let levels = moment.world.ids().filter_map(tallest).max().unwrap_or(0).clamp(2, HEARTS_MAX);
-        Self { config, is_plain, items, is_exact, levels }
+        let mut levels = 2;
+        for Snapshot { state, .. } in present.iter().map(AsRef::as_ref) {
+            levels = state.slots().iter().map(|(slot, _)| state.count(*slot)).fold(levels, u32::max);
+        }
+        Self {
+            config,
+            is_plain,
+            items,
+            is_exact: times.iter().any(look_equal),
+            levels: levels.min(HEARTS_MAX),
+        }
     }
 
     pub(super) fn kind(&self) -> Kind {
@@ -257,6 +259,7 @@ impl<'a> Renderer<'a> {
     ) -> Token {
         let text = match snapshot.state.value(self.kind()) {
             Value::Number(number) => number.to_string().replace('-', "−"),
+            Value::Elements(elements) if elements.len() == 1 => "1 value".to_owned(),
             Value::Elements(elements) => format!("{} values", elements.len()),
         };
         let (color, scales): (_, &[i64]) = match surface {
@@ -314,7 +317,13 @@ impl<'a> Renderer<'a> {
                 [blank(full - heart * i64::from(likes))].into_iter().chain(hearts).collect()
             }
             _ => {
-                vec![Token::chip(words::count(likes)).compact().scaled(90).style(style).min_size(heart, full)]
+                vec![
+                    Token::chip(words::count(likes))
+                        .compact()
+                        .scaled(if heart >= 24 && likes < 100 { 115 } else { 90 })
+                        .style(style)
+                        .min_size(heart, full),
+                ]
             }
         };
         fit(drawing, (width, height), [Token::column([pile, base].concat()).gap(0).color(color)])
@@ -347,13 +356,17 @@ impl<'a> Renderer<'a> {
             });
             rows.push(marks.unwrap_or_else(|| blank(row)));
         }
-        if surface == Surface::Screen && height >= 76 {
+        if surface == Surface::Screen && height >= 76 && width >= 40 {
             let name =
                 Token::note(words::item(item)).color(if is_present { Color::Ink } else { Color::Gray });
             rows.push(fit(drawing, (width - 4, row), [name]).unwrap_or_else(|| blank(row)));
         }
 
-        let size = (height - 6 - (row + 2) * units(rows.len())).min(width - 4).min(drawing.pick(42, 34));
+        // A screen leaves room for the outline of a button, and for its sign.
+        let margin = if surface == Surface::Screen { 14 } else { 4 };
+        let size = (height - margin - 2 - (row + 2) * units(rows.len()))
+            .min(width - margin)
+            .min(drawing.pick(42, 34));
         let symbol = icon(drawing, items::icon(item), size).color(Color::Gray);
         let symbol = match (trace, surface) {
             (None, Surface::Screen) => symbol.style(Style::Dashed),
@@ -387,7 +400,7 @@ impl<'a> Renderer<'a> {
         let count = Token::note(format!("×{}", trace.tags.len()));
         replacement
             .into_iter()
-            .chain([chips, Token::row(trace.tags.iter().map(text)).gap(2), count])
+            .chain([chips, Token::row(trace.tags.iter().map(text)).gap(2).faded(!trace.is_present), count])
             .collect()
     }
 
@@ -421,10 +434,13 @@ impl<'a> Renderer<'a> {
             [only] if self.kind() == Kind::LwwRegister => {
                 let color = color_of(only.stamp?.dot);
                 let stamp = self.stamp(drawing, Some(only.stamp?.time)).color(color);
-                if surface == Surface::Screen {
-                    let large = Token::column([name(only).scaled(150), stamp.clone().scaled(120)]).gap(0);
-                    let house = icon(drawing, HOUSE, drawing.pick(32, 24)).color(Color::Ink);
-                    forms.extend((!self.is_plain).then(|| Token::column([house, large.clone()]).gap(1)));
+                let house = icon(drawing, HOUSE, drawing.pick(32, 24)).color(Color::Ink);
+                for scale in [150, 125].into_iter().filter(|_| surface == Surface::Screen) {
+                    let large =
+                        Token::column([name(only).scaled(scale), stamp.clone().scaled(scale * 4 / 5)]).gap(0);
+                    forms.extend(
+                        (!self.is_plain).then(|| Token::column([house.clone(), large.clone()]).gap(1)),
+                    );
                     forms.push(large);
                 }
                 let time = Token::note(clock::seconds(only.stamp?.time, self.is_exact)).color(color);

@@ -117,7 +117,8 @@ impl Window {
 
     /// The step that created a card. It is `usize::MAX` for a card that is forgotten.
     pub(super) fn step(&self, card: Serial) -> usize {
-        self.steps.iter().find(|(serial, _)| *serial == card).map_or(usize::MAX, |(_, step)| *step)
+        let found = self.steps.binary_search_by(|(serial, _)| card.cmp(serial));
+        found.map_or(usize::MAX, |index| self.steps[index].1)
     }
 
     /// A card's index in the grid, if it is visible.

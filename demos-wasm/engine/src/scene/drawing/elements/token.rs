@@ -3,7 +3,7 @@
 use std::ops::{Deref, DerefMut};
 
 use super::controls::Control;
-use crate::scene::drawing::{Align, Color, Icon};
+use crate::scene::drawing::{Align, Color, Icon, Point};
 
 /// The style of a token or region.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
@@ -75,6 +75,7 @@ pub struct TokenData {
     pub(crate) is_durable: bool,
     pub(crate) message_label: String,
     pub(crate) control: Option<Control>,
+    pub(crate) origin: Option<Point>,
     key: Option<String>,
 }
 
@@ -114,6 +115,7 @@ impl Token {
             is_durable: false,
             message_label: String::new(),
             control: None,
+            origin: None,
             key: None,
         }))
     }
@@ -312,6 +314,14 @@ impl Token {
     #[must_use]
     pub fn key(mut self, key: impl Into<String>) -> Self {
         self.key = Some(key.into());
+        self
+    }
+
+    /// Makes a label with a [key](Self::key) slide in from `origin` when it appears. Not a stable interface.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn arriving_from(mut self, origin: Option<Point>) -> Self {
+        self.origin = origin;
         self
     }
 

@@ -216,7 +216,7 @@ impl Drawing {
             }
             Role::Annotation if token.has_key() => {
                 put!(painter.html, "<g class=\"token\"");
-                painter.movable(&token.identity(), *at, None, &|painter| {
+                painter.movable(&token.identity(), *at, token.origin, &|painter| {
                     painter.token(token, ORIGIN, plain);
                 });
             }
