@@ -24,10 +24,17 @@ pub struct Overlay {
     pub passing: Option<u64>,
     /// Whether the reader is choosing a server.
     pub is_choosing: bool,
+    /// The link whose menu is open.
+    pub selected_link: Option<(NodeId, NodeId)>,
 }
 
 impl Overlay {
     /// No annotations.
-    pub const NONE: Self =
-        Self { pennants: Vec::new(), evidence: Vec::new(), passing: None, is_choosing: false };
+    pub const NONE: Self = Self {
+        pennants: Vec::new(),
+        evidence: Vec::new(),
+        passing: None,
+        is_choosing: false,
+        selected_link: None,
+    };
 }

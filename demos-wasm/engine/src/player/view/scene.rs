@@ -5,6 +5,7 @@ use super::{View, activity};
 use crate::names::listed;
 use crate::picture::{Picture, Usage};
 use crate::player::clock::pace::FLIGHT_TIME;
+use crate::player::input::Selection;
 use crate::player::session::Phase;
 use crate::put;
 use crate::scene::Arrangement;
@@ -74,6 +75,9 @@ fn with_selection<'a>(view: &View<'a>) -> Picture<'a> {
 fn overlay(view: &View<'_>) -> Overlay {
     let mut overlay = Overlay { is_choosing: view.is_live && view.is_choosing(), ..Overlay::NONE };
     activity::mark(view, &mut overlay);
+    if let Selection::Link(a, b) = view.input.selection {
+        overlay.selected_link = Some((a, b));
+    }
 
     // A fast-forward replaces the messages with the elapsed time, unless it is a time lapse, which is slow enough to show them.
     if let Some(interval) = view.clock.fast_forward

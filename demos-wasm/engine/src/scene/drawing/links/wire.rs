@@ -21,6 +21,7 @@ pub struct Wire {
     pub(crate) a: NodeId,
     pub(crate) b: NodeId,
     pub(crate) is_quiet: bool,
+    is_idle: bool,
     bend: i64,
     ends: Option<[Point; 2]>,
 }
@@ -28,7 +29,7 @@ pub struct Wire {
 impl Wire {
     /// A wire between the edges of two actors. It is straight unless an actor, a token, or a wall is in its way.
     pub fn new(a: NodeId, b: NodeId) -> Self {
-        Self { a, b, is_quiet: false, bend: 0, ends: None }
+        Self { a, b, is_quiet: false, is_idle: false, bend: 0, ends: None }
     }
 
     /// Curves the wire, so that its middle is this far to the right of the direction from `a` to `b`. A negative value curves it left.
@@ -48,6 +49,20 @@ impl Wire {
     #[must_use]
     pub fn quiet(self, condition: bool) -> Self {
         Self { is_quiet: condition, ..self }
+    }
+
+    /// Like [`Wire::quiet`], but free play also hides the wire, until the reader selects one of its nodes. Use it for a full
+    /// mesh in which most links carry nothing.
+    #[must_use]
+    pub fn idle(self, condition: bool) -> Self {
+        Self { is_quiet: condition, is_idle: condition, ..self }
+    }
+
+    /// Whether the reader has selected this link, or one of its nodes.
+    fn is_selected(&self, context: &DrawContext<'_>) -> bool {
+        let view = &context.view;
+        view.selected.is_some_and(|node| node == self.a || node == self.b)
+            || view.overlay.selected_link.is_some_and(|(a, b)| self.joins(a, b))
     }
 
     /// Whether the wire ends at the edges of its actors, rather than at points that the demo chose.
@@ -140,10 +155,10 @@ impl Drawing {
 
         let mut wires = self.all_wires(context);
         // Free play shows even the quiet wires, unless there are too many.
-        if !context.log.is_guided && wires.len() <= PERMANENT_WIRES_MAX {
-            for wire in &mut wires {
-                wire.is_quiet = false;
-            }
+        let shows_quiet_wires = !context.log.is_guided && wires.len() <= PERMANENT_WIRES_MAX;
+        for wire in &mut wires {
+            let is_revealed = if wire.is_idle { wire.is_selected(context) } else { shows_quiet_wires };
+            wire.is_quiet &= !is_revealed;
         }
         for &Message { from, to, .. } in on_wires() {
             if !wires.iter().any(|wire| wire.joins(from, to)) {
