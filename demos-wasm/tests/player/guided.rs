@@ -189,7 +189,11 @@ fn a_link_to_free_play_leads_back_to_the_figures_own_lesson() {
 fn verdicts_give_causes_and_define_their_terms() {
     for (demo, scenario, words) in [
         ("leader-election", "cut-off", "because the others replaced a silent leader"),
-        ("version-vectors", "ancestor-or-conflict", "which are called siblings"),
+        (
+            "version-vectors",
+            "ancestor-or-conflict",
+            "which are called <span class=\"actor c-green\">siblings",
+        ),
     ] {
         let mut player = open(find_run(demo).unwrap(), scenario);
         player.handle("choose:0", "");

@@ -107,10 +107,8 @@ impl Demo for Crdt {
         (NodeId(4), Color::nth(4)),
     ];
     const MAIN_OPTION: Option<&'static str> = Some(Options::kind.name);
-    const MAIN_REQUESTS: &'static [&'static str] = &[
-        "more", "less", "add-a", "add-b", "add-c", "remove-a", "remove-b", "remove-c", "write-a", "write-b",
-        "write-c",
-    ];
+    /// The buttons of an empty state. They then turn into removals, or into the next write.
+    const MAIN_REQUESTS: &'static [&'static str] = &["more", "less", "add-a", "add-b", "add-c", "write-a"];
     const SUPERSEDED_RUNS: &'static [&'static str] = &["duplicates", "add-and-remove", "skewed-clock"];
     const PACE: Pace = Pace::NORMAL.with_flight_time(1_100).with_speedup_after(2_200);
     const CARDS: bool = true;

@@ -69,6 +69,8 @@ pub(crate) struct Card {
     pub(crate) after: Arc<Snapshot>,
     /// `None` for a merge that is shown only on the replica's screen so far.
     pub(crate) column: Option<i64>,
+    /// Whether its message had already been delivered once.
+    pub(crate) is_duplicate: bool,
 }
 
 impl Card {
@@ -181,6 +183,9 @@ impl History {
             }
             (Action::Deliver(_), Some(envelope), Some(before)) => {
                 self.note_delivery(world, envelope, before, updates, is_duplicate);
+                if let Some(card) = self.cards.0.last_mut().filter(|_| self.created.is_some()) {
+                    card.is_duplicate = is_duplicate;
+                }
             }
             (Action::Wipe(id), ..) => {
                 self.cards.settle(&|replica| replica == id);
@@ -207,7 +212,15 @@ impl History {
         self.latest.0 += 1;
         self.created = Some(self.latest);
         let before = std::mem::replace(&mut self.present[replica.index()], after.clone());
-        self.cards.0.push(Card { serial: self.latest, replica, cause, before, after, column });
+        self.cards.0.push(Card {
+            serial: self.latest,
+            replica,
+            cause,
+            before,
+            after,
+            column,
+            is_duplicate: false,
+        });
 
         let forgotten = self.cards.last_column() - COLUMNS_MAX;
         self.cards.0.retain(|card| card.column.is_none_or(|column| column > forgotten));

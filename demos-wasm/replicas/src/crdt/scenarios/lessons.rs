@@ -70,9 +70,11 @@ pub(crate) const LOST_WRITE: ScenarioOf<Crdt> = Scenario {
             .act(|_| vec![Intervention::Skew(LAPTOP, FAST_SKEW), update(LAPTOP, Update::Write(A))]),
         // A note needs a step of its own, which a round of gossip without news provides.
         Cue::when(|now| now.progress.now.0 >= 1_000).act(|_| vec![sync(LAPTOP)]).say(|_| {
-            "The fast clock stamped Old St with 2 s, a time that the phone’s clock has not reached yet."
-                .to_owned()
+            "The laptop wrote Old St at 0 s, but its fast clock gave that write the timestamp 2 s.".to_owned()
         }),
+        Cue::immediately()
+            .act(|_| vec![sync(PHONE)])
+            .say(|_| "The phone’s clock is correct, so it has not reached that timestamp yet.".to_owned()),
         Cue::immediately().act(|now| {
             // A write that is lost at once ends the run, and any other has to reach the laptop.
             let write = update(PHONE, Update::Write(NEW_ROAD));

@@ -25,18 +25,27 @@ pub(super) fn seconds(milliseconds: u64, is_exact: bool) -> String {
     }
 }
 
-/// How far a device's clock is off, such as “2 s fast”. `None` if it is correct.
-pub(super) fn error(moment: &View<'_>, id: NodeId) -> Option<String> {
+/// The warning that a device's clock is off, in at most `width` units. It is red if the type `has_stamps`, and else
+/// only notes the harmless error.
+pub(super) fn warning(
+    drawing: &Drawing,
+    moment: &View<'_>,
+    id: NodeId,
+    has_stamps: bool,
+    width: i64,
+) -> Option<Token> {
     let (clock, now) = (moment.log.clock(id), moment.log.now());
-    let direction = if clock > now { "fast" } else { "slow" };
-    (clock != now).then(|| format!("{} {direction}", duration(clock.abs_diff(now))))
-}
-
-/// The warning that a device's clock is off, in at most `width` units.
-pub(super) fn warning(drawing: &Drawing, moment: &View<'_>, id: NodeId, width: i64) -> Option<Token> {
-    let error = error(moment, id)?;
-    let forms = [&error, error.rsplit(' ').next()?].map(|text| Token::note(text).bold().color(Color::Red));
-    super::fit(drawing, (width, i64::MAX), forms)
+    if clock == now {
+        return None;
+    }
+    let (error, (sign, word)) =
+        (duration(clock.abs_diff(now)), if clock > now { ('+', "fast") } else { ('−', "slow") });
+    let (forms, color) = if has_stamps {
+        ([format!("{error} {word}"), word.to_owned()], Color::Red)
+    } else {
+        ([format!("clock\n{sign}{error}"), format!("clock\n{word}")], Color::Gray)
+    };
+    super::fit(drawing, (width, i64::MAX), forms.map(|text| Token::note(text).bold().color(color)))
 }
 
 /// A device's running clock. Its width and its key are fixed, so that the digits change in place.

@@ -101,7 +101,9 @@ impl<'a> Picture<'a> {
         let color = if self.renderer.has_stacks() { Color::nth(slot) } else { Color::Gray };
 
         match (entries, merged) {
-            ([Entry::Stack(one, 0), Entry::Stack(other, 0)], _) if rules.lacks(DisabledRule::SumForMax) => {
+            ([Entry::Stack(one, 0), Entry::Stack(other, 0)], _)
+                if rules.lacks(DisabledRule::SumForMax) && (*one, *other) != (0, 0) =>
+            {
                 verdict(&format!("{one} + {other}"), "added", color)
             }
             _ if entries[0] == entries[1]

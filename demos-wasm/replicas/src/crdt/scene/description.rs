@@ -47,6 +47,7 @@ pub(super) fn card(renderer: &Renderer<'_>, card: &Card) -> String {
     let id = card.replica;
     let event = match &card.cause {
         Cause::Updates { .. } => caption(renderer, card),
+        Cause::Merge(source) if card.is_duplicate => format!("merges a duplicate from {}", source.replica),
         Cause::Merge(source) => format!("merges from {}", source.replica),
         Cause::Wipe => "loses its disk".to_owned(),
         Cause::LostWrite(write) => {

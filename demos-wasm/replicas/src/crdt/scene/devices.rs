@@ -87,7 +87,7 @@ impl Picture<'_> {
         // A lesson leaves the switch's cell empty. A drawing without any container would be exempt from the picture check.
         self.drawing.arrange_in(Rect::around(at.into(), TARGET, TARGET / 2), switch);
 
-        let warning = clock::warning(&self.drawing, moment, id, self.drawing.pick(88, 56));
+        let warning = clock::warning(&self.drawing, moment, id, has_stamps, self.drawing.pick(88, 56));
         let running = clock::running(&self.drawing, moment, id);
         if self.drawing.is_wide() && has_stamps {
             if has_controls && warning.is_none() {
@@ -107,7 +107,7 @@ impl Picture<'_> {
             let line = Token::row([running].into_iter().chain(warning)).key(format!("clock {id}"));
             self.put(line.align(Align::End), (right, row + outward * 22));
         } else if let Some(warning) = warning {
-            let at = self.drawing.pick((SIDE_X + 32, switch_y + 26), (self.layout.right() - 2, row));
+            let at = self.drawing.pick((SIDE_X + 28, switch_y + 31), (self.layout.right() - 2, row));
             self.put(warning.align(Align::End), at);
         }
         if has_stamps {
@@ -229,7 +229,7 @@ impl Picture<'_> {
         let (moment, history) = (self.moment, self.history);
         let [first, second] = [NodeId(0), NodeId(1)];
         let present = history.present(first);
-        let has_merged = [first, second].iter().any(|id| self.window.merge_on_screen(*id).is_some());
+        let has_merged = self.window.cards.0.last().is_some_and(|card| card.source().is_some());
         let agrees = moment.ghost.seen(first) == moment.ghost.seen(second)
             && present.state == history.present(second).state;
         let is_quiet = moment.world.flights().iter().all(|flight| history.source_of(flight.id).is_none());

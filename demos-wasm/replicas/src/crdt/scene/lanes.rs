@@ -155,7 +155,9 @@ impl Picture<'_> {
 
         let sentence = description::card(renderer, card);
         let selection = Selection { card: card.serial, ..self.window.selection };
-        let token = token.key(format!("card {}", card.serial.0)).selectable(selection.key(), &sentence);
+        let token = token
+            .key(format!("card {}", card.serial.0))
+            .selectable(selection.key(), self.moment.names.put(sentence.clone()));
         let is_selected = self.window.selection.card == card.serial;
         // An update changes the screen, and its card then slides out of it.
         let is_new = card.source().is_none()
@@ -271,7 +273,7 @@ impl Picture<'_> {
 
         if card.column.is_none() {
             self.drawing.describe(description::card(self.renderer, card));
-        } else if matches!(card.cause, Cause::Duplicate(_)) && layout.is_pair() {
+        } else if card.is_duplicate && layout.is_pair() {
             let label = Token::note("duplicate").bold().color(self.drawing.color_of(source.replica));
             let width = self.drawing.size_of(&label).0;
             self.label(&label, &[start.towards(end, 300).offset(width / 2 + 14, -direction * 8)]);
@@ -287,9 +289,6 @@ impl Picture<'_> {
         for absence in absences.iter().filter(|absence| absence.steps.end >= oldest_step) {
             let Absence { node, reason, ref steps } = *absence;
             let is_ongoing = steps.end == Absence::ONGOING;
-            if is_ongoing && reason == Absence::OFFLINE {
-                self.drawing.mark_offline(node);
-            }
 
             // The hatching covers the columns that were filled meanwhile, but none of the device's other cards.
             let (mut first, mut last) = (window.cards.last_column() + 1, -1);

@@ -62,6 +62,7 @@ impl Picture<'_> {
                 ("2 s fast", Color::Red),
                 ("fast clock", Color::Red),
                 ("lost", Color::Red),
+                ("that timestamp", laptop),
                 ("Old St", laptop),
                 ("New Rd", phone),
             ],
@@ -202,6 +203,10 @@ impl Picture<'_> {
         self.put(Token::note("clock 2 s fast").bold().color(Color::Red), crest);
         self.drawing.describe("On the axis of timestamps, the fast clock moves Old St from 0 s to 2 s");
 
+        if self.moment.log.lesson_step() == Some(1) {
+            return self.drawing.emphasize(winner, laptop, "timestamp 2 s");
+        }
+
         let lost = window.visible().find_map(|(card, index)| match &card.cause {
             Cause::LostWrite(write) => Some((write.request.clock, index)),
             _ => None,
@@ -212,13 +217,16 @@ impl Picture<'_> {
         let color = if lost.is_some() { Color::Red } else { phone };
         self.drawing.line(Line::new((card.center().x, card.y), at(time)).color(color).dashed());
         if lost.is_none() {
-            self.put(Token::icon(Icon::DOT).scaled(55).color(phone), at(time));
+            let dot = self.put(Token::icon(Icon::DOT).scaled(55).color(phone), at(time));
             let now = Token::note(format!("now: {} s", clock::seconds(time, false))).bold().color(phone);
-            self.put(now.align(Align::Start), at(time).offset(9, 0));
-            return self.drawing.emphasize(winner, laptop, "Old St");
+            let distance = self.drawing.size_of(&now).0 / 2 + 15;
+            self.label(&now, &[distance, -distance].map(|dx| at(time).offset(dx, 0)));
+            return self.drawing.emphasize(dot, phone, "phone’s clock");
         }
 
-        self.put(chip(self.renderer.name(NEW_ROAD), time).color(phone).style(Style::Outline), at(time));
+        let loser = chip(self.renderer.name(NEW_ROAD), time).color(phone).style(Style::Outline);
+        let x = at(time).x.min(winner.x - self.drawing.size_of(&loser).0 / 2 - 2);
+        self.put(loser, (x, y));
         let below = height / 2 + line(&self.drawing) / 2 + 6;
         let verdict = Token::note("looks older: lost").bold().color(Color::Red);
         self.put(

@@ -1,4 +1,4 @@
-//! Draws the messages in flight. One with news shows its payload, on its way from a card to a screen. The rest are dots
+//! Draws the links, and the messages in flight. One with news shows its payload, on its way from a card to a screen. The rest are dots
 //! beside the devices.
 
 use super::lanes::corner;
@@ -9,9 +9,27 @@ use crate::crdt::node::kind::{Effect, Kind, Replication};
 use crate::crdt::node::message::Message;
 use crate::crdt::node::payload::{Payload, Slot, Subject};
 use crate::crdt::node::words;
-use demos_engine::scene::drawing::{Fate, Icon, MessageStyle, Point, Token, Transit};
+use demos_engine::scene::Absence;
+use demos_engine::scene::drawing::{Fate, Icon, MessageStyle, Point, Token, Transit, Wire};
 
 impl Picture<'_> {
+    /// Adds the links, which appear while they are faulty or their device is selected. Hatching stands for those of an
+    /// offline device.
+    pub(super) fn links(&mut self, absences: &[Absence]) {
+        let mut online = Vec::from_iter(self.moment.world.ids());
+        for absence in
+            absences.iter().filter(|it| it.reason == Absence::OFFLINE && it.steps.end == Absence::ONGOING)
+        {
+            self.drawing.mark_offline(absence.node);
+            online.retain(|id| *id != absence.node);
+        }
+        for (index, &id) in online.iter().enumerate() {
+            for &other in &online[..index] {
+                self.drawing.wire(Wire::new(other, id).idle(true));
+            }
+        }
+    }
+
     pub(super) fn messages(&mut self) {
         let is_guided = self.drawing.quiet(()).is_none();
         let mut transits = Vec::from_iter(self.moment.messages());

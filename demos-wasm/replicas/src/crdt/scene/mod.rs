@@ -81,6 +81,7 @@ pub(super) fn draw(config: &Config, updates: &[Update], moment: &View<'_>) -> Sc
     for (label, places) in labels {
         picture.label(&label, &places);
     }
+    picture.links(&absences);
     picture.messages();
     picture.drawing.into()
 }

@@ -64,6 +64,9 @@ fn every_guided_run_shows_all_notes_and_violates_only_its_own_law_with_three_hun
         ("add-and-remove", "All replicas read a cart with milk. ", None),
         ("skewed-clock", "All replicas read 12 Old Street ", Some("Every update counts once")),
         ("bytes", "Every replica has seven items. ", None),
+        ("lost-write", "New Rd was written later", Some("Every update counts once")),
+        ("likes-twice", "The phone’s stacks go back, and both devices show 5", None),
+        ("repaired-cart", "On both devices, the book stays removed", None),
     ];
     assert_eq!(FIGURE.scenarios().len(), expected.len());
     for (scenario, last, law) in expected {
@@ -309,15 +312,11 @@ fn merging_by_sum_violates_idempotence_and_gives_a_wrong_total() {
 fn the_last_frame_shows_the_cause_and_the_outcome() {
     for (scenario, expected) in [
         ("skewed-clock", &["12 Old Street at 10:00:02.060", "so it is lost"][..]),
-        ("add-and-remove", &["milk with tag Phone:1", "the removal never saw P1", "Converged"]),
         (
-            "likes",
-            &[
-                "6 likes, and stores {Laptop: 3, Phone: 2, Tablet: 1}",
-                "a duplicate changes nothing",
-                "Converged",
-            ],
+            "add-and-remove",
+            &["milk with tag Phone:1", "The merge compared milk: new tag, kept", "milk L1 removed"],
         ),
+        ("likes", &["6 likes, and stores {Laptop: 3, Phone: 2, Tablet: 1}", "which changes nothing"]),
     ] {
         let scene = guided(scenario, Vec::new(), 7).describe();
         assert!(expected.iter().all(|text| scene.contains(text)), "{scene}");
@@ -333,7 +332,7 @@ fn the_or_set_pauses_at_the_merge_that_decides() {
         }
 
         let scene = run.describe();
-        assert!(run.is_guided() && scene.contains("The reason is: the removal never saw P1"), "{scene}");
+        assert!(run.is_guided() && scene.contains("and then has milk P1"), "{scene}");
         assert!(run.records().iter().all(|record| !record.sentence.contains("{}")), "seed {seed}");
     }
 }
@@ -346,7 +345,7 @@ fn a_sum_is_reported_when_it_first_counts_an_update_twice() {
         assert!(run.forward());
     }
     assert_eq!(broken(&run), Some("Idempotent merge"));
-    assert!(run.describe().contains("received a duplicate"), "{}", run.describe());
+    assert!(run.describe().contains("Phone merges a duplicate from Tablet"), "{}", run.describe());
 }
 
 #[test]
@@ -361,10 +360,7 @@ fn one_pause_shows_that_a_duplicate_has_no_effect() {
         assert!(run.is_guided() && run.forward());
     }
     let scene = run.describe();
-    assert!(
-        scene.contains("received a duplicate") && scene.contains("a duplicate changes nothing"),
-        "{scene}"
-    );
+    assert!(scene.contains("gets a duplicate from Tablet, which changes nothing"), "{scene}");
 }
 
 #[test]
@@ -477,7 +473,11 @@ fn its_text_matches_the_snapshot() {
 fn four_replicas_fit_on_a_phone_in_every_guided_run() {
     for scenario in FIGURE.scenarios() {
         let options = vec![("replicas".to_owned(), Value::Integer(4))];
-        let mut run = FIGURE.open(&settings(scenario.id, options, 0)).unwrap();
+        // The module's lessons need exactly two devices.
+        let mut run = match FIGURE.open(&settings(scenario.id, options, 0)) {
+            Err(error) if error.message.ends_with("can't be played with `replicas = 4`") => continue,
+            run => run.unwrap(),
+        };
         while run.is_guided() && run.forward() {
             let cursor = run.now().time();
             assert_eq!(run.scene_problems(cursor), [""; 0], "{}", scenario.id);

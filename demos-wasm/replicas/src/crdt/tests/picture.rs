@@ -81,13 +81,9 @@ fn two_counters_are_not_said_to_agree_while_a_state_is_on_its_way() {
 #[test]
 fn each_step_of_a_lesson_draws_its_reason_and_colors_its_words() {
     for (settings, pauses, labels, words) in [
-        (
-            LOST_WRITE,
-            1,
-            &["real time →", "timestamp →", "clock 2 s fast", "now: 1 s"][..],
-            "c-red\">fast clock<",
-        ),
-        (LOST_WRITE, 2, &["New Rd  1 s", "Old St  2 s", "looks older: lost"], "c-red\">lost<"),
+        (LOST_WRITE, 1, &["real time →", "timestamp →", "clock 2 s fast"][..], "c-red\">fast clock<"),
+        (LOST_WRITE, 2, &["now: 1 s"], "c-gold\">phone’s clock<"),
+        (LOST_WRITE, 3, &["New Rd  1 s", "Old St  2 s", "looks older: lost"], "c-red\">lost<"),
         (LIKES_TWICE, 1, &["3 &gt; 1", "2 &gt; 1", "duplicate"], "c-gold\">its own 2<"),
         (LIKES_TWICE, 2, &["3 = 3", "1 &lt; 2", "no change"], "c-blue\">changes nothing<"),
         (LIKES_TWICE, 3, &["both 5"], "c-green\">exactly once<"),
@@ -193,7 +189,7 @@ fn consecutive_updates_share_a_card_until_a_message_leaves_it() {
 fn a_pile_pages_back_to_earlier_cards() {
     let mut trial = played("type=mv-register", &["request:1:write-a"; 7].join(","));
     assert_eq!(cards(&trial.player), [4, 5, 6, 7]);
-    for (label, expected) in [("Earlier states of Laptop", [1, 2, 3, 4]), ("Later states", [4, 5, 6, 7])] {
+    for (label, expected) in [("Earlier states of S1", [1, 2, 3, 4]), ("Later states", [4, 5, 6, 7])] {
         let picture = live_picture(&trial.player, Arrangement::Wide);
         let before = picture.split_once(&format!("\" aria-label=\"{label}\"")).unwrap().0;
         trial.player.handle(before.rsplit_once('"').unwrap().1, "");

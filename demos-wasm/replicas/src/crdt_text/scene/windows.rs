@@ -8,9 +8,6 @@ use demos_engine::sim::NodeId;
 const SWITCH_WIDTH: i64 = 104;
 const SWITCH_HEIGHT: i64 = 44;
 
-/// The number of characters that surely fit in the two lines of a narrow text box.
-const TWO_LINES: usize = 36;
-
 /// The areas of an editor's window.
 pub(super) struct Window {
     /// The left end of a short label.
@@ -35,25 +32,19 @@ fn is_pair(moment: &View<'_>) -> bool {
     moment.world.nodes().len() == 2
 }
 
-/// Whether the narrow text boxes grow to four lines. All of them do, so that equal texts look alike.
-fn has_long_text(moment: &View<'_>) -> bool {
-    let mut texts = moment.world.nodes().iter().map(|node| node.process.text());
-    texts.any(|text| text.chars().count() > TWO_LINES || text.lines().count() > 2)
-}
-
 /// The outline of a window. Two windows are stacked, so that their trees line up. Of three, the middle one leaves room
 /// for the wire between the others. The margins are for the wall around an offline editor.
 fn body(drawing: &Drawing, moment: &View<'_>, id: NodeId) -> Rect {
     let place = i64::from(id.0);
     if is_pair(moment) {
         return drawing
-            .pick(Rect::new(12, 10 + 232 * place, 856, 168), Rect::new(9, 8 + 220 * place, 342, 162));
+            .pick(Rect::new(12, 10 + 232 * place, 856, 168), Rect::new(9, 8 + 216 * place, 342, 169));
     }
 
     let inset = if place == 1 { 64 } else { 0 };
     drawing.pick(
         Rect::new(12 + 316 * place, 10 + inset, 224, 390 - inset),
-        Rect::new(9 + inset, 8 + 210 * place, 342 - inset, 162),
+        Rect::new(9 + inset, 8 + 210 * place, 342 - inset, 169),
     )
 }
 
@@ -68,10 +59,10 @@ pub(super) fn draw(drawing: &mut Drawing, moment: &View<'_>, id: NodeId) -> Wind
     let mut status = (body.x + 8, body.y + drawing.pick(15, 13));
     let (text, switch, tree);
     if !drawing.is_wide() {
-        let text_height = if has_long_text(moment) { 72 } else { 46 };
-        text = Rect::new(x, y + 1, width - SWITCH_WIDTH, text_height);
+        // The box has three lines of small type. Its shadow shows that it scrolls to more.
+        text = Rect::new(x, y + 1, width - SWITCH_WIDTH, 53);
         switch = Rect::new(text.right(), y + 2, SWITCH_WIDTH, SWITCH_HEIGHT);
-        tree = Rect::new(x + 3, y + text_height + 2, width - 6, height - text_height + 2);
+        tree = Rect::new(x + 3, y + 55, width - 6, height - 51);
     } else if is_pair(moment) {
         text = Rect::new(x, y + 3, 250, height - SWITCH_HEIGHT - 1);
         switch = Rect::new(x + 4, text.bottom(), SWITCH_WIDTH, SWITCH_HEIGHT);

@@ -151,16 +151,10 @@ fn taking_over_moves_no_window_and_no_letter() {
 }
 
 #[test]
-fn the_text_boxes_of_a_phone_grow_for_a_long_text() {
-    let mut trial = Trial::new(crate::registered("crdt-text"), "", 0).unwrap();
-    let mut heights = Vec::new();
-    for text in ["Hi Ann!", "Hi Ann! Shall we meet at the station, or at the old harbor?"] {
-        edit(&mut trial, 1, text);
-        assert_eq!(trial.problems(), []);
-        let picture = picture(&trial, Arrangement::Narrow);
-        let (before, _) = picture.split_once("\"><div class=\"text-box\"").unwrap();
-        heights.push(before.rsplit_once('"').unwrap().1.parse::<i64>().unwrap());
-    }
-    // A line is 17 units high.
-    assert_eq!([heights[0] / 17, heights[1] / 17], [2, 4]);
+fn a_text_box_on_a_phone_has_room_for_three_lines() {
+    let picture = picture(&Trial::new(crate::registered("crdt-text"), "", 0).unwrap(), Arrangement::Narrow);
+    let (before, _) = picture.split_once("\"><div class=\"text-box\"").unwrap();
+    let height: i64 = before.rsplit_once('"').unwrap().1.parse().unwrap();
+    // A line of a long text is 17 units high.
+    assert_eq!(height / 17, 3);
 }

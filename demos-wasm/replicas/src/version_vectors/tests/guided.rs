@@ -131,11 +131,7 @@ fn the_last_frame_shows_the_cause_and_the_outcome() {
         ("lost-update", &["“bread” [A:2]", "Server A lost “milk” [A:1]", "Lost update"]),
         (
             "resurrection",
-            &[
-                "the removed book is back",
-                "Removed book is back",
-                "“empty cart” [A:2] and “book, bread” [A:1 B:1]",
-            ],
+            &["the removed book is back", "Union: removed book is back", "“empty cart” and “book, bread”"],
         ),
         ("sibling-explosion", &["6 siblings", "False conflict"]),
     ] {
@@ -166,10 +162,10 @@ fn a_pause_shows_the_two_vectors_while_the_partition_lasts() {
     let step = run.records().iter().position(|it| it.note.as_ref().is_some_and(is_stored)).unwrap();
     run.seek(step + 1);
     run.static_picture(demos_engine::scene::Arrangement::Wide, run.now().time(), &mut html);
-    for label in ["partition", "A:1", "B:1", "concurrent: neither wins"] {
+    for label in ["partition", "A:1", "B:1", "not compared yet"] {
         assert!(html.as_str().contains(&format!(">{label}</text>")), "{label}");
     }
-    assert!(!html.as_str().contains(">sync</text>"));
+    assert!(!html.as_str().contains(">sync</text>") && !html.as_str().contains("concurrent"));
 }
 
 #[test]
