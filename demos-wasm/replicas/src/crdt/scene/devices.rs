@@ -67,8 +67,10 @@ impl Picture<'_> {
         let row = lane.body.center().y + outward * (lane.body.height / 2 + 13);
         let right = 2 * lane.body.center().x - lane.end;
 
-        let wrapped =
-            moment.names.wrapped(id).filter(|_| self.drawing.is_wide() && self.layout.lanes.len() <= 3);
+        let can_wrap = self.drawing.is_wide()
+            && self.layout.lanes.len() <= 3
+            && moment.names.of(id).contains([' ', '-']);
+        let wrapped = moment.names.wrapped(id).filter(|_| can_wrap);
         let name =
             Token::text(wrapped.unwrap_or_else(|| id.to_string())).bold().color(self.drawing.color_of(id));
         let switch_y = lane.y + if has_stamps { -12 } else { 10 };
@@ -232,7 +234,9 @@ impl Picture<'_> {
         let has_merged = self.window.cards.0.last().is_some_and(|card| card.source().is_some());
         let agrees = moment.ghost.seen(first) == moment.ghost.seen(second)
             && present.state == history.present(second).state;
-        let is_quiet = moment.world.flights().iter().all(|flight| history.source_of(flight.id).is_none());
+        let is_quiet = self.window.planned.is_none()
+            && !self.has_timestamp_strip()
+            && moment.world.flights().iter().all(|flight| history.source_of(flight.id).is_none());
         if !(self.layout.is_pair() && has_merged && agrees && is_quiet) || present.is_wrong {
             return;
         }

@@ -25,7 +25,12 @@ impl Picture<'_> {
         }
         for (index, &id) in online.iter().enumerate() {
             for &other in &online[..index] {
-                self.drawing.wire(Wire::new(other, id).idle(true));
+                // The engine draws a single cut link by itself, and a partition as a wall.
+                if self.moment.log.is_connected(other, id) {
+                    self.drawing.wire(Wire::new(other, id).idle(true));
+                } else {
+                    self.drawing.describe(format!("{other} and {id} can’t sync directly"));
+                }
             }
         }
     }

@@ -18,7 +18,7 @@ pub(super) struct Window {
 
 /// Creates the drawing, whose size depends only on the number of editors.
 pub(super) fn drawing(moment: &View<'_>) -> Drawing {
-    moment.drawing().with_height(470, if is_pair(moment) { 440 } else { 640 })
+    moment.drawing().with_height(470, if is_pair(moment) { 440 } else { 661 })
 }
 
 /// The area below the windows.
@@ -44,7 +44,7 @@ fn body(drawing: &Drawing, moment: &View<'_>, id: NodeId) -> Rect {
     let inset = if place == 1 { 64 } else { 0 };
     drawing.pick(
         Rect::new(12 + 316 * place, 10 + inset, 224, 390 - inset),
-        Rect::new(9 + inset, 8 + 210 * place, 342 - inset, 169),
+        Rect::new(9 + inset, 8 + 217 * place, 342 - inset, 169),
     )
 }
 
