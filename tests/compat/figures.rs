@@ -28,6 +28,13 @@ const REPLACED: &[(&str, &str)] = &[
     ("raft-election ask=which-write scenario=partition", "raft-log ask=whose-write scenario=two-clients"),
     ("raft-log ask=enough-copies scenario=majority", "raft-log ask=when-ok scenario=commit"),
     ("raft-log scenario=majority", "raft-log scenario=commit"),
+    ("crdt ask=fast-clock scenario=skewed-clock", "crdt ask=which-address scenario=lost-write"),
+    ("crdt ask=count-once scenario=likes", "crdt ask=how-many-likes scenario=likes-twice"),
+    ("crdt ask=added-and-removed scenario=add-and-remove", "crdt ask=what-remains scenario=repaired-cart"),
+    (
+        "version-vectors ask=two-writes scenario=ancestor-or-conflict",
+        "version-vectors ask=what-is-kept scenario=replace-or-keep",
+    ),
     (
         "raft-election ask=after-the-crash showcase=true scenario=leader-crash",
         "raft-election ask=five-writes showcase=true scenario=hello",

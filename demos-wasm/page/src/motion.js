@@ -1,4 +1,4 @@
-// Animates a drawing in real time. Only messages travel, and a token that was pushed out of its place. Any other token appears in
+// Animates a drawing in real time. Only messages, and new tokens that have an origin, travel. Any other token appears in
 // place, and changes its place in the same frame as its lines. The contents of a scrolling area move together.
 
 /** A message that moves farther than this between two frames has jumped, and slides instead. In drawing units. */

@@ -18,7 +18,7 @@ pub(super) struct Window {
 
 /// Creates the drawing, whose size depends only on the number of editors.
 pub(super) fn drawing(moment: &View<'_>) -> Drawing {
-    moment.drawing().with_height(470, if is_pair(moment) { 440 } else { 640 })
+    moment.drawing().with_height(470, if is_pair(moment) { 440 } else { 661 })
 }
 
 /// The area below the windows.
@@ -38,13 +38,13 @@ fn body(drawing: &Drawing, moment: &View<'_>, id: NodeId) -> Rect {
     let place = i64::from(id.0);
     if is_pair(moment) {
         return drawing
-            .pick(Rect::new(12, 10 + 232 * place, 856, 168), Rect::new(9, 8 + 220 * place, 342, 162));
+            .pick(Rect::new(12, 10 + 232 * place, 856, 168), Rect::new(9, 8 + 216 * place, 342, 169));
     }
 
     let inset = if place == 1 { 64 } else { 0 };
     drawing.pick(
         Rect::new(12 + 316 * place, 10 + inset, 224, 390 - inset),
-        Rect::new(9 + inset, 8 + 210 * place, 342 - inset, 162),
+        Rect::new(9 + inset, 8 + 217 * place, 342 - inset, 169),
     )
 }
 
@@ -59,9 +59,10 @@ pub(super) fn draw(drawing: &mut Drawing, moment: &View<'_>, id: NodeId) -> Wind
     let mut status = (body.x + 8, body.y + drawing.pick(15, 13));
     let (text, switch, tree);
     if !drawing.is_wide() {
-        text = Rect::new(x, y + 1, width - SWITCH_WIDTH, 46);
+        // The box has three lines of small type. Its shadow shows that it scrolls to more.
+        text = Rect::new(x, y + 1, width - SWITCH_WIDTH, 53);
         switch = Rect::new(text.right(), y + 2, SWITCH_WIDTH, SWITCH_HEIGHT);
-        tree = Rect::new(x + 3, y + 48, width - 6, height - 44);
+        tree = Rect::new(x + 3, y + 55, width - 6, height - 51);
     } else if is_pair(moment) {
         text = Rect::new(x, y + 3, 250, height - SWITCH_HEIGHT - 1);
         switch = Rect::new(x + 4, text.bottom(), SWITCH_WIDTH, SWITCH_HEIGHT);

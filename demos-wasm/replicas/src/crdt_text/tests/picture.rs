@@ -149,3 +149,12 @@ fn taking_over_moves_no_window_and_no_letter() {
     assert!(before[1].len() > 16);
     assert_eq!(before, places(&player));
 }
+
+#[test]
+fn a_text_box_on_a_phone_has_room_for_three_lines() {
+    let picture = picture(&Trial::new(crate::registered("crdt-text"), "", 0).unwrap(), Arrangement::Narrow);
+    let (before, _) = picture.split_once("\"><div class=\"text-box\"").unwrap();
+    let height: i64 = before.rsplit_once('"').unwrap().1.parse().unwrap();
+    // A line of a long text is 17 units high.
+    assert_eq!(height / 17, 3);
+}

@@ -3,7 +3,7 @@
 use std::ops::{Deref, DerefMut};
 
 use super::controls::Control;
-use crate::scene::drawing::{Align, Color, Icon};
+use crate::scene::drawing::{Align, Color, Icon, Point};
 
 /// The style of a token or region.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
@@ -20,6 +20,9 @@ pub enum Style {
     Soft,
     /// Diagonal stripes. Use them for an interval in which a node takes no steps.
     Hatched,
+    /// A neutral, opaque background with a thin border. Use it for a card that shows an earlier state. An icon gets a
+    /// paler fill.
+    Past,
 }
 
 #[derive(Debug, Clone)]
@@ -66,11 +69,13 @@ pub struct TokenData {
     pub(crate) is_compact: bool,
     pub(crate) is_round: bool,
     pub(crate) is_struck: bool,
+    pub(crate) is_slashed: bool,
     pub(crate) is_highlighted: bool,
     pub(crate) is_faded: bool,
     pub(crate) is_durable: bool,
     pub(crate) message_label: String,
     pub(crate) control: Option<Control>,
+    pub(crate) origin: Option<Point>,
     key: Option<String>,
 }
 
@@ -104,11 +109,13 @@ impl Token {
             is_compact: false,
             is_round: false,
             is_struck: false,
+            is_slashed: false,
             is_highlighted: false,
             is_faded: false,
             is_durable: false,
             message_label: String::new(),
             control: None,
+            origin: None,
             key: None,
         }))
     }
@@ -237,7 +244,7 @@ impl Token {
     }
 
     /// Makes a chip only as wide as its text needs, so that more fit in a row. With a
-    /// [minimum height](Self::min_size), it has no padding of its own.
+    /// [minimum height](Self::min_size), it has no padding of its own. Nor has a compact [frame](Self::framed).
     #[must_use]
     pub fn compact(mut self) -> Self {
         self.is_compact = true;
@@ -263,6 +270,13 @@ impl Token {
     #[must_use]
     pub fn struck(mut self) -> Self {
         self.is_struck = true;
+        self
+    }
+
+    /// Draws a red diagonal across the token, for a thing that was removed.
+    #[must_use]
+    pub fn slashed(mut self) -> Self {
+        self.is_slashed = true;
         self
     }
 
@@ -303,6 +317,14 @@ impl Token {
         self
     }
 
+    /// Makes a label with a [key](Self::key) slide in from `origin` when it appears. Not a stable interface.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn arriving_from(mut self, origin: Option<Point>) -> Self {
+        self.origin = origin;
+        self
+    }
+
     pub(crate) fn identity(&self) -> String {
         self.key.clone().unwrap_or_else(|| self.accessible_text())
     }
@@ -325,7 +347,7 @@ impl Token {
             }
             Shape::Frame(inner) => inner.accessible_text(),
         };
-        if self.is_struck { format!("{words} (struck out)") } else { words }
+        if self.is_struck || self.is_slashed { format!("{words} (struck out)") } else { words }
     }
 }
 
