@@ -60,9 +60,14 @@ fn a_page_and_its_translation_appear_on_their_publish_date() {
 
 #[test]
 fn a_malformed_date_is_an_error() {
-    for (settings, front_matter) in
-        [("", "solutions: 2031-13-01"), ("solutions = true", "publishDate: soon"), ("solutions = 'May'", "")]
-    {
+    for (settings, front_matter) in [
+        ("", "solutions: 2031-13-01"),
+        ("solutions = true", "solutions: hidden"),
+        ("solutions = true", "solutions: \"False\""),
+        ("solutions = true", "solutions: 20300301"),
+        ("solutions = true", "publishDate: soon"),
+        ("solutions = 'May'", ""),
+    ] {
         let project = Project::of(&[("site.toml", settings), ("content/index.md", &lab(front_matter, "a"))]);
         assert!(run(&project, "check", 1).contains("date"), "{settings}{front_matter}");
     }

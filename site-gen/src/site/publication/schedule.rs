@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
+use serde_json::Value;
 
 use super::{SCHEDULED, Selection, Verdict};
 use crate::Diagnostic;
@@ -100,12 +101,17 @@ fn releases(tree: &mut SourceTree, key: &str, config: &Config) -> BTreeMap<Sourc
             && key == SOLUTIONS
         {
             releases.insert(path.clone(), is_released.into());
-        } else if key == PUBLISH_DATE && !value.is_null() || value.as_str().is_some_and(resembles_date) {
+        } else if is_malformed(key, value, config) {
             releases.insert(path.clone(), Release::Never);
-            let error =
-                Diagnostic::error("front-matter", path.as_str(), format!("`{written}` is not a valid date"));
-            tree.problems
-                .push(error.at(text, values::locate(text, written).1).hint("write it like `2030-01-31`"));
+            let (problem, hint) = match key {
+                SOLUTIONS => (
+                    "is neither a Boolean nor a valid date",
+                    "write `true`, `false`, or a date like `2030-01-31`",
+                ),
+                _ => ("is not a valid date", "write it like `2030-01-31`"),
+            };
+            let error = Diagnostic::error("front-matter", path.as_str(), format!("`{written}` {problem}"));
+            tree.problems.push(error.at(text, values::locate(text, written).1).hint(hint));
         }
     }
     if releases.is_empty() {
@@ -129,8 +135,14 @@ fn may_have(text: &str, key: &str) -> bool {
     front_matter_text(text).to_ascii_lowercase().contains(&key.to_ascii_lowercase())
 }
 
-/// Whether a text is meant as a date. Some courses keep a path such as `01/key.pdf` under `solutions`.
-fn resembles_date(text: &str) -> bool {
-    let is_path = text.contains(['.', '/']) && text.contains(char::is_alphabetic);
-    text.starts_with(|first: char| first.is_ascii_digit()) && !is_path
+/// Whether a value that is neither a date nor a Boolean was meant as one. Some courses keep a path such as `01/key.pdf`
+/// under `solutions`, and a site without that setting may keep anything there.
+fn is_malformed(key: &str, value: &Value, config: &Config) -> bool {
+    if key == PUBLISH_DATE {
+        return !value.is_null();
+    }
+    let Some(text) = values::scalar(value) else { return false };
+    let is_path = text.trim_end_matches('.').contains(['.', '/']) && text.contains(char::is_alphabetic);
+    let resembles_date = value.is_string() && text.starts_with(|first: char| first.is_ascii_digit());
+    !is_path && (resembles_date || config.solutions.is_some())
 }
