@@ -9,12 +9,19 @@ use crate::support::site_on_disk::{Written, assert_shows_only, build, build_stri
 const TEACHERS_ONLY: &str = "{% if params.teacher %}{{ body }}{% endif %}";
 
 /// Every syntax of a block, in which `NAME` is its name, and `@` its body.
-const SYNTAXES: [&str; 20] = [
+const SYNTAXES: [&str; 27] = [
     "::: NAME\n@\n:::",
     "::: NAME Marks\n::: tip\na\n:::\n\n```\n:::\n```\n@\n:::",
     "::: NAME ::::::::\n\n@\n\n::::::::::::::::::",
     "::: {#key .NAME title=\"a } b\"}\n@\n:::",
     ":::{NAME}\n@\n:::",
+    "::: {#key NAME}\n@\n:::",
+    "::: { NAME }\n@\n:::",
+    "````{NAME}\n```python\na\n```\n```\nb\n```\n@\n````",
+    "```{NAME}\n@\n```\nRun this:\n\n```\na\n```",
+    "```{NAME}\n~~~\na\n~~~\n@\n```",
+    "> [! NAME]\n> @",
+    "> [!NAME] @",
     "- a\n\n  ::: NAME\n  @\n  :::",
     "Term\n:   ::: NAME\n    @\n    :::",
     "> ::: NAME\n> @\n> :::",
@@ -71,8 +78,32 @@ fn a_declared_block_is_hidden_in_every_syntax_and_project() {
 }
 
 #[test]
+fn a_private_class_applies_wherever_it_is_in_its_list() {
+    for passage in [
+        "::: {.note private}\nzzhidden\n:::",
+        "::: tip Title {title=\"a\" .hidden}\nzzhidden\n:::",
+        "::: tip Title {title=\"a\" .private}\nzzhidden\n:::",
+        "::: tip My title {.hidden} x\nzzhidden\n:::",
+        "::: tip Set {a} first {.private} x\nzzhidden\n:::",
+        "[zzhidden]{private}",
+        "[zzhidden]{title=\"a\" .private}",
+        "[zzhidden lies in [0, 1) here]{.private}",
+        "[zzhidden \\[ x]{.private}",
+        "`x`<private>zzhidden</private>",
+        "On [0, 1), zzshown [zzhidden]{.private}",
+    ] {
+        let page =
+            if passage.contains("zzshown") { passage.to_owned() } else { format!("{passage}\n\nzzshown") };
+        let site = native("", &page, &[]);
+        assert!(!site.0.report.failed(false), "{passage}: {:#?}", site.problems());
+        assert_eq!(files_with(&site.0, "zzhidden"), [""; 0], "{passage}");
+        assert_contains(&site.words("index.html"), &["zzshown"]);
+    }
+}
+
+#[test]
 fn a_listed_class_hides_an_element_even_if_html_is_trusted() {
-    let page = "<details class=solution>zzhidden</details>\n\n<p class=\"a tutor\">zzhidden</p> <p class='teacher-only'>zzhidden</p> <p class=\"private\">zzshown</p>";
+    let page = "<details class=solution>zzhidden</details>\n\n<p class=\"a tutor\">zzhidden</p> <p class='teacher-only'>zzhidden</p> <p data-class=\"tutor\" title=\"a class='tutor'\">zzshown</p>";
     let settings = ("site.toml", "trust_raw_html = true\nsolutions = false\nblocks.private = ['tutor']");
     assert_shows_only(&build_strictly(&[settings], &[("content/index.md", page)]), &["zzshown"]);
 }
@@ -85,6 +116,16 @@ fn a_private_block_whose_extent_is_in_doubt_stops_the_build() {
         (":::: private\na\n:::\n\n42\n::::", 5),
         ("::: private :::\n42\n:::", 2),
         ("!!! private\n42", 0),
+        ("!!! private Marking notes\n42", 0),
+        ("!!! private Marking notes\n  42", 0),
+        ("```{private}\n```python\na\n```\n42\n```", 0),
+        ("```{private}\na\n\n```\n42\n```\n\nb\n```", 0),
+        ("```{private}\na\n\n```\n\n42\n```\n```", 0),
+        ("```admonish private\na\n\n```\n42\n```\n\nb\n```", 0),
+        ("[42 [ a]{.private}", 0),
+        ("> [!PRIVATE]\n\n42", 0),
+        ("> [!PRIVATE]\n>\n\n42", 0),
+        ("[!PRIVATE]\n42", 0),
         ("<Private>42", 0),
         ("42</Private>", 0),
         ("{{< private >}}42", 0),
@@ -97,6 +138,28 @@ fn a_private_block_whose_extent_is_in_doubt_stops_the_build() {
         let site = native("", passage, &[("templates/components/marks.html", TEACHERS_ONLY)]);
         let lines = Vec::from_iter(site.of_rule("hidden-text").into_iter().map(line));
         assert!(site.0.report.failed(false) && lines == [3 + index], "{passage}: {:#?}", site.problems());
+    }
+}
+
+#[test]
+fn a_malformed_block_stops_the_build_before_and_after_it_is_declared_private() {
+    for passage in [
+        "!!! teacher\n42",
+        "!!! teacher Marking notes\n42",
+        "!!! instructor-notes\n  42",
+        "/// teacher\n42",
+        "!!! solution\n42",
+        "!!! solution Problem 1\n42",
+        "```{solution}\n```python\na\n```\n42\n```",
+        "```{answer-key}\n```python\na\n```\n42\n```",
+        "[!TEACHER]\n42",
+        "<div class=\"instructor-only>42</div>",
+    ] {
+        let files = [("site.toml", ""), ("content/index.md", passage)];
+        let settings = lines_to_paste(only_error(&build(&files, &[])));
+        assert!(!settings.is_empty(), "{passage}");
+        let site = native(&settings, passage, &[]);
+        assert!(site.0.report.failed(false) && !site.of_rule("hidden-text").is_empty(), "{passage}");
     }
 }
 
@@ -178,6 +241,16 @@ fn another_generators_project_stops_only_for_the_names_that_were_never_published
         "!!! confidential\n\n    zzhidden",
         "<p class=\"instructor-notes\">zzhidden</p>",
         "[zzhidden]{.staff-only}",
+        "::: {.solution .instructor-only}\nzzhidden\n:::",
+        "<img class=\"instructor-only\" alt=\"zzhidden\" src=\"https://example.org/key.svg\" />",
+        "<video class=\"instructor-only\" src=\"https://example.org/zzhidden.mp4\"></video>",
+        "`x`<span class=\"staff-only\">zzhidden</span>",
+        "<div class=\"box\n staff-only\">zzhidden</div>",
+        "<div class = \"staff-only\">zzhidden</div>",
+        "<div CLASS=\"staff-only\">zzhidden</div>",
+        "<div data-class=\"x\" class=\"staff-only\">zzhidden</div>",
+        "<svg><text class=\"staff-only\">zzhidden</text></svg>",
+        "<div class=\"private\">zzhidden</div>",
     ] {
         let files = [mkdocs, ("docs/index.md", passage)];
         let settings = lines_to_paste(only_error(&build(&files, &[])));
@@ -187,12 +260,19 @@ fn another_generators_project_stops_only_for_the_names_that_were_never_published
 }
 
 #[test]
-fn a_style_sheet_settles_a_class_unless_it_hides_it() {
-    for (rule, stops) in
-        [(".teacher-note { color: red }", false), (".teacher-note { display: none }", true), (".a {}", true)]
+fn only_a_declaration_settles_a_class() {
+    let files = [
+        ("a.css", ".teacher-note { position: absolute; left: -9999px }"),
+        ("templates/components/teacher-note.html", TEACHERS_ONLY),
+    ];
+    for (class, declaration) in
+        [("teacher-note", "blocks.show = ['teacher-note']"), ("solution", "solutions = true")]
     {
-        let site = native("extra_css = ['a.css']", "<p class=\"teacher-note\">a</p>", &[("a.css", rule)]);
-        assert_eq!(site.0.report.failed(false), stops, "{rule}: {:#?}", site.problems());
+        let stops = |settings: &str| {
+            let settings = format!("extra_css = ['a.css']\n{settings}");
+            native(&settings, &format!("<p class=\"{class}\">a</p>"), &files).0.report.failed(false)
+        };
+        assert!(stops("") && !stops(declaration), "{class}");
     }
 }
 

@@ -164,7 +164,7 @@ fn an_invisible_element_is_omitted_in_every_project() {
         "<span hidden></b>zzhidden</span> <span style=\"opacity: 0; animation: a 1s\">zzshown</span>",
         "Open <some hidden file>, zzshown.",
         "<div hidden/>\n\nzzhidden\n\n</div>\n\n<a id=\"end\" hidden/> zzshown",
-        "<p class=\"teacher-only\">zzhidden</p> <p class=\"private author-note\">zzshown</p>",
+        "<p class=\"teacher-only\">zzhidden</p> <p class=\"author-note\">zzshown</p>",
     ];
     for files in [NATIVE, MKDOCS, &[]] {
         assert_eq!(assert_honored(files, &passages).problem("invisible").severity, Severity::Note);

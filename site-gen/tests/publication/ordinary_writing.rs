@@ -15,6 +15,12 @@ fn a_marker_counts_only_where_it_would_work() {
         "- Open the editor <!-- new --> first.\n- Choose File --> zzshown",
         "| a | b |\n|-|-|\n| c <!-- new --> | File --> zzshown |",
         "<!-- toc -->\n- a\n<!-- tocstop -->\n\n## Order\n\ndig --> sow -->\nzzshown",
+        "::: tip Write {{ .hidden }} or { a = 1, hidden }\nzzshown\n:::",
+        "[zzshown]{hidden} is a placeholder, and $\\sqrt[3]{private}$ a formula.",
+        "!!! Mind the gap\nzzshown",
+        "[!private][a] zzshown\n\n[a]: https://example.org",
+        "```{r solution}\nzzshown\n```",
+        "Write `<p class=\"staff-only\">` or `<private>`, zzshown.",
         "::: teacher-note\nzzshown\n:::",
         "```rust\n{{#include ../main.rs:all}}\n```",
     ] {

@@ -64,6 +64,11 @@ fn a_page_that_only_private_text_links_to_is_undecided() {
             .assert_refused(&["withhold.private = [\"/key.md\"]"]);
     }
 
+    for navigation in ["content/SUMMARY.md", "content/_sidebar.md"] {
+        with_lab("", &[key, (navigation, "- [Lab](lab.md)\n\n::: private\n- [Key](key.md)\n:::")])
+            .assert_reports(&["error[access-rule]", "withhold.private = [\"/key.md\"]"]);
+    }
+
     for decision in [
         ("content/index.md", "# Home\n\n[Key](key.md)"),
         ("content/index.md", "# Home\n\n`curl https://example.org/key/`"),

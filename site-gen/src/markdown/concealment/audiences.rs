@@ -12,7 +12,7 @@ use crate::markdown::components::key;
 
 pub(crate) const SOLUTION: &str = "solution";
 
-/// The keys of the built-in private blocks. As an HTML class, `private` is as likely to describe an API.
+/// The keys of the built-in private blocks. As an HTML class, `private` may describe an API, so it is undecided.
 const PRIVATE: &str = "private";
 const TEACHER_ONLY: &str = "teacheronly";
 
@@ -98,8 +98,6 @@ pub(crate) struct BlockQuestion {
 pub(crate) enum Doubt {
     /// The owner must decide.
     Undecided,
-    /// The name is one of the `private_names`, so the owner must decide unless the site's theme uses it.
-    Suspicious,
     /// The block is public for now, but would be undecided in a [native](ProjectKind::Native) project.
     Tolerated,
 }
@@ -132,9 +130,11 @@ impl BlockRules<'_> {
             || after("</").map(name).any(|name| !known_names::is_element(name) && is_unknown(name))
             || ["<", "{%", "\n::"].into_iter().flat_map(after).map(name).any(is_special)
             || roles(text).any(|(_, name)| is_special(name))
-            || after(":::").any(|header| header.trim_start_matches([':', ' ']).starts_with('{'))
+            || after(":::").any(|header| header.lines().next().is_some_and(|line| line.contains('{')))
+            || attribute_lists::assigned_classes(text).into_iter().any(is_special)
             || after("{")
                 .filter(|it| attribute_lists::starts_list(it))
+                .chain(after("]{"))
                 .chain(after("class"))
                 .any(has_special_word)
     }
@@ -148,10 +148,13 @@ impl BlockRules<'_> {
         self.names.is_private_class(class) || self.is_unreleased(class)
     }
 
-    /// Returns the name that keeps a block from readers, if it has one. Elements are hidden with the invisible ones.
+    /// Returns the name that keeps a block from readers, if it has one. Well-formed elements are hidden with the invisible
+    /// ones.
     fn hiding_name<'b>(self, block: &NamedBlock<'b>) -> Option<&'b str> {
-        let hides = |name: &&str| self.names.is_private(name) || self.is_unreleased(name);
-        block.names().find(hides).filter(|_| block.syntax != Syntax::HtmlClass)
+        if block.syntax == Syntax::HtmlClass {
+            return block.names().find(|class| block.end.is_err() && self.hides_class(class));
+        }
+        block.names().find(|name| self.names.is_private(name) || self.is_unreleased(name))
     }
 
     /// Returns the name of a shown block that nothing has declared, and how much that matters.
@@ -174,22 +177,28 @@ impl BlockRules<'_> {
             if is_asked || has_template(name) { Doubt::Undecided } else { Doubt::Tolerated }
         };
 
-        for name in block.names().filter(|name| !is_listed(name)) {
+        let is_suspicious = |name: &&str| {
             let key = key(name);
-            if key == SOLUTION && self.solutions.is_none() && block.syntax != Syntax::HtmlClass {
-                return Some((SOLUTION, doubt(self.names.project != ProjectKind::Migrated, name)));
+            if has_only_classes {
+                private_names::has_class(&key) || key == PRIVATE
+            } else {
+                private_names::has_block(&key)
             }
-            if has_only_classes && private_names::has_class(&key) {
-                return (!has_template(name)).then_some((name, Doubt::Suspicious));
-            }
-            if !has_only_classes && private_names::has_block(&key) {
-                return Some((name, doubt(is_asked, name).min(Doubt::Suspicious)));
-            }
+        };
+        let unlisted = || block.names().filter(|name| !is_listed(name));
+        if let Some(name) = unlisted().find(is_suspicious) {
+            return Some((name, Doubt::Undecided));
+        }
+        if self.solutions.is_none()
+            && let Some(name) = unlisted().find(|name| key(name) == SOLUTION)
+        {
+            return Some((SOLUTION, doubt(self.names.project != ProjectKind::Migrated, name)));
         }
 
         let is_known = |name: &str| is_listed(name) || key(name) == SOLUTION || known_names::contains(name);
         let name = block.names().next().filter(|name| name.contains(char::is_alphabetic))?;
-        let is_block = !has_only_classes && block.syntax != Syntax::Loose && block.end.is_ok();
+        let is_unmistakable = matches!(block.end, Ok(_) | Err(Flaw::InnerFence | Flaw::EmptyQuote));
+        let is_block = !has_only_classes && block.syntax != Syntax::Loose && is_unmistakable;
         (is_block && !block.names().any(is_known)).then(|| (name, doubt(is_asked, name)))
     }
 }
@@ -245,8 +254,15 @@ impl<'a> Page<'a> {
             ),
             Flaw::Unattached => (
                 "is neither a `:::` block nor a `[span]` on one line",
-                "put the text between `::: private` and `:::` instead, or remove the class to publish it",
+                "put a backslash before any unmatched bracket, put the text between `::: private` and `:::` instead, or \
+                 remove the class to publish it",
             ),
+            Flaw::InnerFence => {
+                ("may end at the fence of a code block inside it", "use a longer outer fence")
+            }
+            Flaw::Unquoted => ("is not in a block quote", "start each of its lines with `>`"),
+            Flaw::EmptyQuote => ("has no text", "start each of its lines with `>`, including the blank ones"),
+            Flaw::IncompleteTag => ("has an incomplete start tag", "add the missing quote or `>`"),
         };
         self.refuse(span, format!("{subject} {problem}"), hint);
     }
@@ -274,8 +290,8 @@ impl<'a> Page<'a> {
             while let Some(range) = hidden.next_if(|range| range.start <= block.opening.start) {
                 hidden_end = hidden_end.max(range.end);
             }
-            let is_block = block.end.is_ok()
-                || !matches!(block.syntax, Syntax::Admonition | Syntax::Component | Syntax::Loose);
+            let is_block = matches!(block.end, Ok(_) | Err(Flaw::NoIndentedBody))
+                || !matches!(block.syntax, Syntax::Component | Syntax::Loose);
             // The parser hides a `comment` shortcode.
             let is_comment = block.name == "comment" && self.text[block.opening.clone()].starts_with('{');
             let has_owner = block.is_call && (has_template(block.name) || is_original(block.name));

@@ -96,7 +96,8 @@ impl Page<'_> {
     /// Returns the spans such as `[text]{.hidden}` in a line, and reports any other attribute list that hides something.
     fn hidden_spans(&mut self, line: Range<usize>) -> Vec<Range<usize>> {
         let mut spans = Vec::new();
-        for list in attribute_lists::in_line(self.text, line, &self.code) {
+        let lists = attribute_lists::in_line(self.text, line, &self.code);
+        for list in lists.into_iter().filter(|list| attribute_lists::starts_list(list.attributes)) {
             let Some(reason) = reason_for_attributes(list.attributes) else { continue };
 
             if let Some(start) = list.span_start {
@@ -105,7 +106,7 @@ impl Page<'_> {
             } else {
                 let message =
                     "these attributes can hide only a `:::` block, or a `[span]` on one line".to_owned();
-                let hint = "put the text between `::: private` and `:::` instead, or remove the attributes to publish it";
+                let hint = "put a backslash before any unmatched bracket, put the text between `::: private` and `:::` instead, or remove the attributes to publish it";
                 self.refuse(list.range, message, hint);
             }
         }

@@ -36,9 +36,7 @@ impl Markers<'_> {
                 && (tag.arguments.is_empty() || !dialect.has_components);
         }
         let is_private = |class| self.blocks.hides_class(class);
-        if tag.arguments.contains("class")
-            && attribute_lists::classes(tag.arguments).into_iter().any(is_private)
-        {
+        if attribute_lists::element_classes(&text[tag.range.clone()]).into_iter().any(is_private) {
             return true;
         }
         if !html::may_be_invisible(tag.arguments) {
@@ -99,10 +97,12 @@ impl Page<'_> {
             let is_empty = closes_itself
                 || Tag::at(text, range.end)
                     .is_some_and(|next| next.kind == Kind::Closing && next.name.eq_ignore_ascii_case(name));
-            if html::is_void(&lowercase) {
+            let classes = attribute_lists::element_classes(&text[range.clone()]);
+            let is_private = classes.into_iter().any(|class| markers.blocks.hides_class(class));
+            if html::is_void(&lowercase) || closes_itself && is_private {
                 at = range.end;
-            } else if is_empty {
-                // An empty element may be the target of a link.
+            } else if is_empty && !is_private {
+                // An empty element may be the target of a link. A private one, such as a video, is itself the secret.
                 continue;
             } else if let Some(end) =
                 self.implied_end(&lowercase, range.end).or_else(|| self.element_end(name, range.end))

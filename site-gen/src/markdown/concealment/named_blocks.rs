@@ -53,6 +53,14 @@ pub(super) enum Flaw {
     InCode,
     /// Its attributes belong to neither a span nor a block.
     Unattached,
+    /// Its closing fence seems to belong to a code block in its body.
+    InnerFence,
+    /// It is an alert outside a block quote.
+    Unquoted,
+    /// It is an alert whose block quote has no text.
+    EmptyQuote,
+    /// Its start tag lacks a quote or its `>`.
+    IncompleteTag,
 }
 
 pub(super) struct NamedBlock<'a> {
@@ -122,6 +130,45 @@ fn markers_length(line: &str) -> usize {
     line.len() - after_marker.trim_start_matches([' ', '\t']).len()
 }
 
+/// Iterates over the lines of a text, without their containers' markers and the whitespace around them.
+fn contents(text: &str) -> impl Iterator<Item = &str> {
+    text.lines().map(|line| line[prefix_length(line)..].trim_end())
+}
+
+/// Whether the fence that ends a block's `body` also closes a code block that was opened in it.
+fn closes_inner_fence(outer: Delimiter, body: &str) -> bool {
+    let mut inner: Option<Delimiter> = None;
+    let mut was_inside = false;
+    for line in contents(body.trim_end()) {
+        was_inside = inner.is_some_and(|inner| inner.mark == outer.mark && inner.length >= outer.length);
+        inner = match inner {
+            Some(inner) => Some(inner).filter(|inner| !inner.is_closed_by(line)),
+            None => Delimiter::of(line),
+        };
+    }
+    was_inside
+}
+
+/// Whether a closing `fence` seems meant to open a code block without a language. `rest` is the text after its line.
+/// Markdown can't tell the two apart, so the layout decides: the next fence is the same, and is placed like a closer.
+fn opens_inner_fence(fence: Delimiter, rest: &str) -> bool {
+    let mut lines = contents(rest);
+    let mut between = Vec::new();
+    while let Some(line) = lines.next() {
+        let Some(next) = Delimiter::of(line) else {
+            between.push(line);
+            continue;
+        };
+        let is_text =
+            |line: Option<&str>| line.is_some_and(|it| !it.is_empty() && Delimiter::of(it).is_none());
+        return next == fence
+            && fence.is_closed_by(line)
+            && is_text(between.last().copied())
+            && (is_text(between.first().copied()) || !is_text(lines.next()));
+    }
+    false
+}
+
 /// Iterates over the names of what may be MyST's roles, as in ``{name}`text` ``, each with the offset of its `{`.
 pub(super) fn roles(text: &str) -> impl Iterator<Item = (usize, &str)> {
     memchr::memmem::find_iter(text.as_bytes(), "}`").filter_map(|end| {
@@ -172,9 +219,9 @@ impl<'a> Finder<'a> {
     }
 
     /// Ends the innermost block that waits for `closer`. Returns whether there is one.
-    fn close(&mut self, closer: &str, end: usize) -> bool {
+    fn close(&mut self, closer: &str, end: Result<usize, Flaw>) -> bool {
         let Some(index) = self.open.get_mut(&key(closer)).and_then(Vec::pop) else { return false };
-        self.blocks[index].end = Ok(end);
+        self.blocks[index].end = end;
         true
     }
 
@@ -199,7 +246,12 @@ impl<'a> Finder<'a> {
                 block = NamedBlock { syntax: Syntax::Attributes, name: "", is_call: false, ..block };
             }
             let holds_markdown = block.syntax == Syntax::Directive && !CODE_DIRECTIVES.contains(&block.name);
-            self.blocks.push(NamedBlock { end: Ok(text[..range.end].trim_end().len()), ..block });
+            let end = if closes_inner_fence(fence, body) || opens_inner_fence(fence, &text[range.end..]) {
+                Err(Flaw::InnerFence)
+            } else {
+                Ok(text[..range.end].trim_end().len())
+            };
+            self.blocks.push(NamedBlock { end, ..block });
 
             if holds_markdown && depth < DEPTH_MAX {
                 let body_start = range.end - body.len();
@@ -270,34 +322,26 @@ impl<'a> Finder<'a> {
             let is_sentence =
                 header.split(['"', '{']).next().is_some_and(|words| words.split_whitespace().count() > 1);
             let end = self.indented_end(prefix, rest).ok_or(Flaw::NoIndentedBody);
-            if end.is_ok() || !is_sentence {
-                let syntax = if is_sentence { Syntax::Loose } else { Syntax::Admonition };
-                self.blocks.push(NamedBlock { syntax, end, ..admonition(first_word(header)) });
-            }
+            let syntax = if is_sentence { Syntax::Loose } else { Syntax::Admonition };
+            self.blocks.push(NamedBlock { syntax, end, ..admonition(first_word(header)) });
         } else if content.starts_with("///") {
             let header = header(&['/']);
             if header.is_empty() {
-                self.close("///", span.end);
+                self.close("///", Ok(span.end));
             // `/// Internal use only` is a sentence.
             } else if header.split('|').next().is_some_and(|name| !name.trim_end().contains(' ')) {
                 self.open("///".to_owned(), admonition(first_word(header)));
             }
-        } else if let Some((name, after)) = content.strip_prefix("[!").and_then(|it| it.split_once(']')) {
-            // `[!secret](url)` is a link, and `[![a](b)](c)` a linked image.
-            if prefix.contains('>') && !after.starts_with('(') && name.starts_with(char::is_alphabetic) {
-                let start = span.start - prefix.len() + prefix.rfind('>').unwrap_or(0);
-                let end = Ok(self.quote_end(prefix, rest).unwrap_or(span.end));
-                self.blocks.push(NamedBlock {
-                    end,
-                    opening: start..span.end,
-                    ..admonition(first_word(name))
-                });
-            }
+        } else if content.starts_with("[!") {
+            self.read_alert(prefix, content, span, rest);
         } else if let Some(fence) = Delimiter::of(content) {
             // A fence outside code encloses Markdown.
             let (marks, info) = content.split_at(fence.length);
             if info.is_empty() {
-                self.close(marks, span.end);
+                self.close(
+                    marks,
+                    if opens_inner_fence(fence, rest) { Err(Flaw::InnerFence) } else { Ok(span.end) },
+                );
             } else {
                 let words =
                     admonitions::arguments(info.trim_start().strip_prefix("admonish").unwrap_or_default());
@@ -307,17 +351,44 @@ impl<'a> Finder<'a> {
         }
     }
 
+    fn read_alert(&mut self, prefix: &str, content: &'a str, line: Range<usize>, rest: &'a str) {
+        let Some((name, after)) = content["[!".len()..].trim_start().split_once(']') else { return };
+        let quote = prefix.rfind('>');
+        // `[!secret](url)` and `[!secret][label]` are links, and `[![a](b)](c)` is a linked image.
+        let is_link = after.starts_with('(') || quote.is_none() && after.starts_with(['[', ':']);
+        if is_link || !name.starts_with(char::is_alphabetic) {
+            return;
+        }
+
+        let end = quote.and_then(|_| self.quote_end(prefix, rest)).unwrap_or(line.end);
+        let body = &self.text[line.end - after.len()..end];
+        let end = match quote {
+            None => Err(Flaw::Unquoted),
+            Some(_) if body.chars().all(|c| c.is_whitespace() || ">+-".contains(c)) => Err(Flaw::EmptyQuote),
+            Some(_) => Ok(end),
+        };
+        let start = quote.map_or(line.start, |quote| line.start - prefix.len() + quote);
+        let block = NamedBlock::new(Syntax::Admonition, first_word(name), start..line.end);
+        self.blocks.push(NamedBlock { end, ..block });
+    }
+
     fn read_container(&mut self, content: &'a str, span: Range<usize>, rest: &'a str) {
         let Some(tag) = Tag::at(content, 0) else { return };
         let header = content.trim_start_matches(':').trim_start();
         // `::: package.Class` is a directive of mkdocstrings, which has no closer.
         let is_api_reference = tag.arguments.is_empty() && tag.name.trim_matches('.').contains('.');
-        let block = NamedBlock::of_header(header, rest, span.clone());
+        let mut block = NamedBlock::of_header(header, rest, span.clone());
+        // This doesn't apply to a fence, where such a word is the label of a cell, as in `{r solution}`.
+        if header.starts_with('{') {
+            let words = attribute_lists::bare_words(attribute_lists::in_header(header));
+            // A directive's first word is its name.
+            block.classes.extend(words.skip(usize::from(block.syntax == Syntax::Directive)));
+        }
         match tag.kind {
             _ if is_api_reference => {}
             Kind::Opening => self.open(":::".to_owned(), block),
             Kind::SelfClosing => self.blocks.push(block),
-            Kind::Closing if self.close(":::", span.end) => {}
+            Kind::Closing if self.close(":::", Ok(span.end)) => {}
             Kind::Closing => self.stray_closers.push(span),
         }
     }
@@ -337,7 +408,10 @@ impl<'a> Finder<'a> {
         for list in attribute_lists::in_line(self.text, line, &self.code) {
             let opening = list.span_start.unwrap_or(list.range.start)..list.range.end;
             let end = list.span_start.map(|_| list.range.end).ok_or(Flaw::Unattached);
-            let classes = attribute_lists::classes(list.attributes);
+            let mut classes = attribute_lists::classes(list.attributes);
+            if list.follows_bracket {
+                classes.extend(attribute_lists::bare_words(list.attributes));
+            }
             self.blocks.push(NamedBlock { classes, end, ..NamedBlock::new(Syntax::Attributes, "", opening) });
         }
     }
@@ -393,11 +467,16 @@ impl<'a> Finder<'a> {
         // SVG and MathML have elements of their own.
         let mut is_foreign = false;
         for at in memchr::memchr2_iter(b'<', b'{', &text.as_bytes()[start..]).map(|at| start + at) {
-            if text[..at].ends_with(['\\', '`', '{']) {
+            let is_code = self.code.contains(at);
+            if text[..at].ends_with('\\') || is_code && !text[at..].starts_with("{{") {
                 continue;
             }
-            let is_code = self.code.contains(at);
-            if is_code && !text[at..].starts_with("{{") {
+            self.read_classes(at);
+
+            // A tag after a backtick is only mentioned, unless that backtick ends a code span.
+            let is_mention =
+                text[..at].ends_with('`') && self.code.around(at - 1).is_none_or(|code| code.end != at);
+            if is_mention || text[..at].ends_with('{') {
                 continue;
             }
 
@@ -425,18 +504,34 @@ impl<'a> Finder<'a> {
         });
     }
 
+    /// Reads the classes of the start tag at offset `at`, if there is one.
+    fn read_classes(&mut self, at: usize) {
+        let text = self.text;
+        let Some(rest) = text[at..].strip_prefix('<').filter(|rest| rest.starts_with(char::is_alphabetic))
+        else {
+            return;
+        };
+        let (opening, end) = match Tag::at(text, at) {
+            Some(tag) => (tag.range.clone(), Ok(tag.range.end)),
+            None => {
+                let length = rest.find(['<', '>', '\n']).unwrap_or(rest.len());
+                (at..at + 1 + length, Err(Flaw::IncompleteTag))
+            }
+        };
+
+        let classes = attribute_lists::element_classes(&text[opening.clone()]);
+        if !classes.is_empty() {
+            self.blocks.push(NamedBlock { classes, end, ..NamedBlock::new(Syntax::HtmlClass, "", opening) });
+        }
+    }
+
     fn read_tag(&mut self, tag: Tag<'a>) {
-        let Tag { form, kind, name, arguments, range } = tag;
+        let Tag { form, kind, name, range, .. } = tag;
         if form == Form::Shortcode {
             let block = NamedBlock { is_call: true, ..NamedBlock::new(Syntax::Component, name, range) };
             return self.pair(format!("{{{{< /{name} >}}}}"), kind == Kind::Closing, block);
         }
 
-        let classes =
-            if arguments.contains("class") { attribute_lists::classes(arguments) } else { Vec::new() };
-        if !classes.is_empty() {
-            self.blocks.push(NamedBlock { classes, ..NamedBlock::new(Syntax::HtmlClass, "", range.clone()) });
-        }
         if !known_names::is_element(name) {
             let is_capitalized = name.starts_with(char::is_uppercase) && name.contains(char::is_lowercase);
             let ends_line = self.text[range.end..].trim_start_matches([' ', '\r']).starts_with('\n');
@@ -451,7 +546,7 @@ impl<'a> Finder<'a> {
     fn pair(&mut self, closer: String, is_closing: bool, tag: NamedBlock<'a>) {
         if !is_closing {
             self.open(closer, tag);
-        } else if !self.close(&closer, tag.opening.end) {
+        } else if !self.close(&closer, Ok(tag.opening.end)) {
             self.blocks.push(NamedBlock { end: Err(Flaw::Unopened), ..tag });
         }
     }

@@ -146,7 +146,7 @@ pub(in crate::pipeline) fn check(
     problems.outside_content.extend(site.misplaced_passwords(&folders.content, &theme));
 
     let withheld = inventory.iter().filter(|file| file.status == FileStatus::Withheld).count();
-    let undecided = site.undecided(&config, &theme, &folders.content);
+    let undecided = site.undecided(&config, &folders.content);
     let checked =
         Checked { context, config, theme, site, live, lacks_interpreter, withheld, is_final, undecided };
     Ok((checked, Findings { problems, times }))

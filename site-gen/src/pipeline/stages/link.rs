@@ -316,7 +316,7 @@ impl Linked {
         let is_config_note = |it: &&Diagnostic| it.is(RuleId::Config) && it.severity == Severity::Note;
         // The owner needs this list to decide what to withhold.
         let undecided = site
-            .undecided(&config, &theme, &context.folders.content)
+            .undecided(&config, &context.folders.content)
             .map(|error| Diagnostic { severity: Severity::Warning, ..error });
         FileList {
             files,

@@ -39,11 +39,19 @@ impl Passages {
 }
 
 impl Site {
+    /// Whether readers see a file's text: as a page, or as the navigation.
+    pub(super) fn publishes_text_of(&self, file: &SourcePath) -> bool {
+        self.page_of(file).is_some()
+            || self.not_found.as_ref().is_some_and(|page| page.file() == file.as_str())
+            || self.navigation.summaries.iter().any(|summary| summary.path == *file)
+            || matches!(file.name(), "_sidebar.md" | "sidebar.md") && self.publication.selection.allows(file)
+    }
+
     /// Asks about the pages that only private passages link to. They may just as well be in the sidebar on purpose.
     pub(super) fn privately_linked(&self, config: &Config) -> Vec<Undecided> {
         let texts = self.publication.selection.passages.private_texts.iter();
         let mut linked = BTreeSet::new();
-        for (source, text) in texts.filter(|(source, _)| self.page_of(source).is_some()) {
+        for (source, text) in texts.filter(|(source, _)| self.publishes_text_of(source)) {
             let pages = destinations(text).flat_map(|destination| self.pages_at(source, destination, config));
             let others =
                 pages.filter(|page| page.file() != source.as_str() && !is_declared_public(page, config));

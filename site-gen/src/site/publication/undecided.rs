@@ -10,7 +10,6 @@ use crate::base::files::path::{SourcePath, displayed};
 use crate::markdown::{BlockQuestion, Doubt, ProjectKind, SOLUTION};
 use crate::site::Site;
 use crate::site::config::Config;
-use crate::site::source::{Theme, is_built_in};
 
 /// The advice for code and settings that `site-gen` doesn't run.
 pub(crate) const LIST_FILES: &str = "list there every file that must stay private, and put any private passage between `::: private` and `:::`";
@@ -71,7 +70,7 @@ impl Report {
 
 impl Site {
     /// Returns one error for everything that the owner has yet to settle. `content` is the content folder.
-    pub(crate) fn undecided(&self, config: &Config, theme: &Theme, content: &Path) -> Option<Diagnostic> {
+    pub(crate) fn undecided(&self, config: &Config, content: &Path) -> Option<Diagnostic> {
         let on_disk = |problem: Diagnostic| Diagnostic {
             file: displayed(config.project.layout.on_disk(content, &problem.file)),
             ..problem
@@ -92,12 +91,7 @@ impl Site {
         let in_pages = self
             .block_questions()
             .map(|it| BlockQuestion { problem: on_disk(it.problem.clone()), ..it.clone() });
-        report_blocks(
-            in_pages.chain(passages.exercise_questions.iter().cloned()),
-            config,
-            theme,
-            &mut report,
-        );
+        report_blocks(in_pages.chain(passages.exercise_questions.iter().cloned()), config, &mut report);
         report.into_error()
     }
 
@@ -128,12 +122,8 @@ impl Site {
 
     /// Returns the questions about the blocks in published pages.
     fn block_questions(&self) -> impl Iterator<Item = &BlockQuestion> {
-        let is_published = |page: &SourcePath| {
-            self.page_of(page).is_some()
-                || self.not_found.as_ref().is_some_and(|it| it.file() == page.as_str())
-        };
         let pages = self.publication.selection.passages.questions.iter();
-        pages.filter(move |(page, _)| is_published(page)).flat_map(|(_, questions)| questions)
+        pages.filter(|(page, _)| self.publishes_text_of(page)).flat_map(|(_, questions)| questions)
     }
 
     fn report_files(&self, items: impl Iterator<Item = Undecided>, config: &Config, report: &mut Report) {
@@ -158,21 +148,13 @@ impl Site {
     }
 }
 
-fn report_blocks(
-    questions: impl Iterator<Item = BlockQuestion>,
-    config: &Config,
-    theme: &Theme,
-    report: &mut Report,
-) {
+fn report_blocks(questions: impl Iterator<Item = BlockQuestion>, config: &Config, report: &mut Report) {
     let mut undecided = BTreeSet::new();
     let mut tolerated = BTreeSet::new();
     for BlockQuestion { name, doubt, problem } in questions {
         match doubt {
             Doubt::Tolerated => drop(tolerated.insert(name)),
-            Doubt::Suspicious if displays(theme, &name) => {}
-            Doubt::Suspicious | Doubt::Undecided => {
-                report.problems.extend(undecided.insert(name).then_some(problem))
-            }
+            Doubt::Undecided => report.problems.extend(undecided.insert(name).then_some(problem)),
         }
     }
 
@@ -181,6 +163,9 @@ fn report_blocks(
     if undecided.remove(SOLUTION) {
         report.lines.push("solutions = false".to_owned());
         report.advise("to publish the solutions, set `solutions` to `true` or to a date");
+    }
+    if undecided.iter().any(|name| name.eq_ignore_ascii_case("private")) {
+        report.advise("to publish an element with the class `private`, rename that class");
     }
     if !undecided.is_empty() {
         report.lines.push(block_list("private", undecided));
@@ -196,26 +181,4 @@ fn report_blocks(
 
 fn block_list(name: &str, names: BTreeSet<String>) -> String {
     format!("blocks.{name} = {}", toml::Value::from(Vec::from_iter(names)))
-}
-
-/// Whether the site's own templates or style sheets use a class, and none of its rules hides it.
-fn displays(theme: &Theme, class: &str) -> bool {
-    let ends_name = |rest: &&str| !rest.starts_with(|c: char| c.is_alphanumeric() || matches!(c, '-' | '_'));
-    let own =
-        theme.statics.iter().filter(|(name, bytes)| name.ends_with(".css") && !is_built_in(name, bytes));
-    let selector = format!(".{class}");
-
-    let mut has_rule = false;
-    for css in own.filter_map(|(_, bytes)| std::str::from_utf8(bytes).ok()) {
-        for rest in css.split(&selector).skip(1).filter(ends_name) {
-            let rule = rest.split('}').next().unwrap_or_default().replace(char::is_whitespace, "");
-            if rule.contains("display:none") || rule.contains("visibility:hidden") {
-                return false;
-            }
-            has_rule = true;
-        }
-    }
-
-    let mut templates = theme.templates.iter().filter(|(name, _)| theme.has_own_template(name));
-    has_rule || templates.any(|(_, text)| text.split(&selector).skip(1).any(|rest| ends_name(&rest)))
 }
