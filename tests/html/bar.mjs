@@ -116,6 +116,8 @@ test("a completed mission is ticked on its links, also after a reload", async (c
 
     for (const command of ["crash:1", "crash:2", "crash:3", "pass", "pass"]) await send(command);
     assert.deepEqual(await ticked.allTextContents(), ["Stop all writes"]);
+    const isInside = (link) => link.querySelector(".tick").getBoundingClientRect().right <= link.getBoundingClientRect().right + 1;
+    assert.ok(await ticked.evaluate(isInside), "the tick covers the next word");
 
     await page.goto("about:blank");
     await page.goto(pathToFileURL(resolve(process.argv[2], path, "index.html")).href + "#demo:raft-election:seed=1");
@@ -253,3 +255,21 @@ for (const [name, options] of Object.entries({ laptop: LAPTOP, phone: PHONE })) 
     assert.ok(moving === 40 && layouts < moving / 3, `the page was laid out ${layouts} times in ${moving} frames`);
   });
 }
+
+test("the verdicts of a long history stay in view when it scrolls", async (context) => {
+  const { page, figure } = await open(context, "deeper/consistency-models", PHONE, "consistency-2");
+  const history = Array.from({ length: 30 }, (_, index) => `${index % 2}r0.n.${3 * index}.${3 * index + 2}`).join("-");
+  await page.evaluate((hash) => (location.hash = hash), `#demo:consistency-2:d=${history};o=0`);
+  await figure.locator(".layers:not(:has(.fit))").evaluate((layers) => (layers.scrollLeft = layers.scrollWidth));
+  const { x, width } = await figure.locator(".models .map").boundingBox();
+  assert.ok(x >= 0 && x + width <= PHONE.viewport.width, `${x} + ${width}`);
+});
+
+test("a link to a comparison's run without the comparison stays on its page", async (context) => {
+  const page = await browser.newPage(LAPTOP);
+  context.after(() => page.close());
+  const url = pathToFileURL(resolve(process.argv[2], "deeper/latency-and-retries/index.html")).href;
+  await page.goto(`${url}#demo:uncertain-call:seed=0;scenario=storm`);
+  await page.waitForSelector("#uncertain-call[data-live]");
+  assert.ok(page.url().startsWith(url), page.url());
+});

@@ -108,6 +108,26 @@ const FOLDS = ["<summary>Pumps</summary>", "", "<summary><h2>Valves</h2></summar
 
 const question = (heading) => `### ${heading}\n\nA) Air\nB) Water\n\n<details><summary>Answer</summary>Correct answer: B</details>\n\n`;
 
+const SHEET = `---
+solutions: true
+handout: true
+---
+# Sheet
+
+By @def-head, it flows.
+
+::: definition {#def-head}
+The height of the water.
+:::
+
+::: solution
+Four meters.
+:::
+
+## Quiz
+
+${question("1. What flows?")}`;
+
 const folder = await mkdtemp(join(tmpdir(), "reading-"));
 await writeFiles(folder, {
   "site.toml": 'title = "Relay"\nlanguage = "en"\none_page = true\n[rules]\norphan-page = "off"\n',
@@ -126,6 +146,7 @@ await writeFiles(folder, {
   "content/columns.md": `# Columns\n\n${markdownTable([Array(24).fill("Liters"), Array(24).fill("1048576")])}`,
   "content/lines.md": LINES,
   "content/paper.md": PAPER,
+  "content/sheet.md": SHEET,
   "content/quiz.md": `# Test\n\n## Quiz\n\n${question("1. What flows?")}${question("Question 2")}`,
   "content/players.md": '# Players\n\n<video controls poster="tall.svg" width="600" height="3000"></video>\n\n<audio controls></audio>\n',
   "content/plans/README.md": "# Plans\n",
@@ -494,4 +515,31 @@ onPage("blocked storage is reported before any edit, and the code still reaches 
 
   await tab.click('[data-action="expand"]');
   await saveAndLoad(tab, ".exercise-notice");
+});
+
+onPage(
+  "a preview opens on hover, stays under the mouse, and closes with Escape or when the mouse leaves",
+  "sheet",
+  DESKTOP,
+  async (tab) => {
+    const [link, preview] = [tab.locator("p > a[data-preview]"), tab.locator(".preview")];
+    await link.hover();
+    await preview.getByText("The height of the water.").hover();
+    assert.equal(await tab.evaluate(() => document.activeElement.tagName), "BODY");
+    await tab.keyboard.press("Escape");
+    await preview.waitFor({ state: "detached" });
+
+    await link.hover();
+    await preview.waitFor();
+    await tab.locator("h1").hover();
+    await preview.waitFor({ state: "detached" });
+  },
+);
+
+onPage("a handout prints its questions without answers or solutions", "sheet", DESKTOP, async (tab) => {
+  await tab.emulateMedia({ media: "print" });
+  await tab.evaluate(() => dispatchEvent(new Event("beforeprint")));
+  const printed = await tab.locator("article").innerText();
+  assert.match(printed, /The height of the water[^]*What flows/);
+  assert.doesNotMatch(printed, /Four meters|Correct answer/);
 });
