@@ -122,6 +122,13 @@ fn a_chapter_is_the_stated_number_or_else_the_position_among_the_planned_pages()
 }
 
 #[test]
+fn a_reference_names_the_page_if_two_have_its_chapter() {
+    let pages =
+        [("a.md", "# Start\n\nSee @def-quorum.\n"), ("b.md", &format!("# Week 1: Time\n\n{QUORUM}\n"))];
+    assert_contains(&text(&course(CHAPTERS, &pages), "a"), &["See Definition 1.1 in “Week 1: Time”."]);
+}
+
+#[test]
 fn a_reference_to_another_page_agrees_with_search_the_printable_page_and_the_copy() {
     let site = course(
         CHAPTERS,
@@ -178,6 +185,7 @@ fn only_a_page_with_blocks_or_a_handout_links_their_styles() {
     ];
     let site = course("", &pages);
     let is_linked = |page: &str| file_text(&site, &format!("{page}/index.html")).contains("assets/textbook-");
+    assert_eq!(site.report.diagnostics, []);
     assert_eq!(["a", "b", "c"].map(is_linked), [false, true, false]);
     assert!(!course("", &pages[..1]).output.files.keys().any(|name| name.starts_with("assets/textbook-")));
 }

@@ -36,8 +36,8 @@ fn a_private_passage_in_any_syntax_is_labeled_and_leaves_the_public_numbers_alon
         (format!("{{{{< tutor >}}}}\n{lemma}\n{{{{< /tutor >}}}}"), "Lemma P1"),
         (format!("<div class=\"tutor\">\n\n{lemma}\n\n</div>"), "Lemma P1"),
         ("::: lemma {#lem-hidden .private}\nSECRET\n:::".to_owned(), "Lemma P1"),
-        ("A [SECRET]{.tutor} word.".to_owned(), "A <mark>🔒 SECRET</mark> word."),
-        ("A <tutor>SECRET</tutor> word.".to_owned(), "A <mark>🔒 SECRET</mark> word."),
+        ("A [SECRET]{.tutor} word.".to_owned(), "\">Private: SECRET</mark> word."),
+        ("A <tutor>SECRET</tutor> word.".to_owned(), "\">Private: SECRET</mark> word."),
     ] {
         let page = format!("# Sheet\n\n{passage}\n\n::: lemma {{#lem-shown}}\nA.\n:::\n\nBy @lem-shown.\n");
         let [private, public] = editions(&[("content/index.md", &page)]);

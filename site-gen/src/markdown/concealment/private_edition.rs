@@ -7,7 +7,7 @@ use crate::markdown::source::lines::{continued, last_line};
 use crate::markdown::source::tags::Tag;
 
 /// The tags around private text within a line.
-const INLINE: (&str, &str) = ("<mark>🔒 ", "</mark>");
+const INLINE: (&str, &str) = ("<mark title=\"Private\">Private: ", "</mark>");
 
 impl Page<'_> {
     /// Shows a block that `name` hides from the public, and that ends at the offset `end`.

@@ -90,6 +90,7 @@ pub(crate) const KEYS: &[Key] = &[
     native(&["l10n.sourceCommit"], Kind::Any),
     common(&["glossary"], Kind::Flag),
     common(&["solutions"], Kind::Any),
+    common(&["handout"], Kind::Any),
     native(&["publishDate"], Kind::Any),
     // Search.
     common(&["search", "pagefind", "exclude_search", "excludeSearch", "search_exclude"], Kind::Flag),

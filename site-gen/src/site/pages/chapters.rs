@@ -7,7 +7,14 @@ use crate::site::config::Config;
 use crate::site::{Page, Site, is_marked_as_draft, module_number, numbered};
 
 /// The chapter of each page that has one.
-pub(in crate::site) type Chapters = BTreeMap<SourcePath, String>;
+pub(in crate::site) type Chapters = BTreeMap<SourcePath, Chapter>;
+
+#[derive(Debug, Clone)]
+pub(in crate::site) struct Chapter {
+    pub(super) number: String,
+    /// Whether no other page in the folder has the number. One may state what is another's position.
+    pub(super) is_unique: bool,
+}
 
 impl Site {
     /// Gives each page the number that it states, or else its position in its folder. A page that is hidden or unpublished
@@ -15,6 +22,7 @@ impl Site {
     pub(in crate::site) fn chapters(&self, config: &Config) -> Chapters {
         let mut chapters = Chapters::new();
         for folder in self.folders.values() {
+            let mut by_number: BTreeMap<String, Vec<&SourcePath>> = BTreeMap::new();
             let mut position = 0;
             for page in folder.children.iter().map(|index| &self.pages[*index]) {
                 let Some(document) = page.document.as_ref().filter(|_| !page.is_borrowed) else { continue };
@@ -25,8 +33,12 @@ impl Site {
                 let stated = stated_number(&page.title).or_else(|| module_number(document.path.name()));
                 if let Some(chapter) = stated.map(str::to_owned).or(is_counted.then(|| position.to_string()))
                 {
-                    chapters.insert(document.path.clone(), chapter);
+                    by_number.entry(chapter).or_default().push(&document.path);
                 }
+            }
+            for (number, paths) in by_number {
+                let chapter = Chapter { number, is_unique: paths.len() == 1 };
+                chapters.extend(paths.into_iter().map(|path| (path.clone(), chapter.clone())));
             }
         }
         chapters
@@ -37,12 +49,12 @@ impl Site {
     }
 
     /// A translation has the chapter of its original.
-    pub(super) fn chapter(&self, page: &Page) -> Option<&str> {
+    pub(super) fn chapter(&self, page: &Page) -> Option<&Chapter> {
         if !self.has_chapters() {
             return None;
         }
         let page = self.original(page).map_or(page, |original| &self.pages[original]);
-        self.page_data.chapters.get(&page.document.as_ref()?.path).map(String::as_str)
+        self.page_data.chapters.get(&page.document.as_ref()?.path)
     }
 }
 

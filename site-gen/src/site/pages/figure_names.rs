@@ -28,8 +28,8 @@ impl Site {
             let page = &self.pages[index];
             let Some(document) = &page.document else { continue };
             let words = || tables.of(&page.language);
-            let names =
-                Vec::from_iter(document.captions.iter().map(|it| it.name_in(self.chapter(page), words())));
+            let chapter = self.chapter(page).map(|chapter| chapter.number.as_str());
+            let names = Vec::from_iter(document.captions.iter().map(|it| it.name_in(chapter, words())));
             let texts = self.reference_texts(page, words());
             // A document is shared with the cache, so changing it makes a copy.
             if names.iter().chain(&texts).eq(document.generated_texts()) {
@@ -161,7 +161,8 @@ impl Site {
 
         // Within a folder, the chapter identifies the page.
         let chapter = self.chapter(page);
-        let names_page = chapter.is_some() && caption.is_in_chapter() && page.folder == source.folder;
+        let names_page =
+            chapter.is_some_and(|it| it.is_unique) && caption.is_in_chapter() && page.folder == source.folder;
         let pattern = if page.url == from || names_page {
             "{figure}"
         } else if self.may_name(from, page) {
@@ -169,7 +170,7 @@ impl Site {
         } else {
             say(words, "{figure} on another page")
         };
-        let name = caption.name_in(chapter, words);
+        let name = caption.name_in(chapter.map(|chapter| chapter.number.as_str()), words);
         Some(pattern.replace("{figure}", &name).replace("{page}", &shortened(&page.title, TITLE_MAX)))
     }
 }
