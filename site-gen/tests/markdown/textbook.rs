@@ -104,6 +104,29 @@ fn a_solution_is_folded_and_its_items_leave_the_public_numbers_alone() {
 }
 
 #[test]
+fn a_released_solution_in_any_syntax_counts_its_equations_apart() {
+    let equation = r"$$\begin{equation}a\end{equation}$$";
+    for solution in [
+        format!("::: solution\n{equation}\n:::"),
+        format!("!!! solution\n\n    {equation}"),
+        format!("```{{solution}}\n{equation}\n```"),
+        format!("<Solution>\n{equation}\n</Solution>"),
+        format!("> [!SOLUTION]\n> {equation}"),
+    ] {
+        let site = sheet("solutions = true", &[equation, &solution, equation]);
+        let shown = text(&site, "a");
+        let positions = ["(1)", "Solution", "(S1)", "(2)"].map(|part| shown.find(part));
+        assert!(positions.is_sorted() && positions[0].is_some(), "{shown}");
+    }
+}
+
+#[test]
+fn a_heading_is_a_title_only_in_a_numbered_block_and_without_an_id() {
+    let site = sheet("", &["::: {.exercise}\n## Part one\n:::", "::: {#thm-a}\n## Part two {#own}\n:::"]);
+    assert_contains(article(&site, "a/index.html"), &["<h2 id=\"part-one\">", "<h2 id=\"own\">"]);
+}
+
+#[test]
 fn a_chapter_is_the_stated_number_or_else_the_position_among_the_planned_pages() {
     let page = |header: &str, label: &str| format!("{header}\n\n::: theorem {{#thm-{label}}}\nA.\n:::\n");
     let pages = [

@@ -35,6 +35,10 @@ fn a_private_passage_in_any_syntax_is_labeled_and_leaves_the_public_numbers_alon
         (format!("<Tutor>\n{lemma}\n</Tutor>"), "Lemma P1"),
         (format!("{{{{< tutor >}}}}\n{lemma}\n{{{{< /tutor >}}}}"), "Lemma P1"),
         (format!("<div class=\"tutor\">\n\n{lemma}\n\n</div>"), "Lemma P1"),
+        (format!("<div class=\"teacher-only\">\n\n{lemma}\n\n</div>"), "Lemma P1"),
+        (format!("!!! private\n\n    !!! solution\n\n        {}", indented("        ")), "Lemma P1"),
+        ("::: solution Using $\\frac{a}{b}$ {#sol-a}\nSECRET\n:::".to_owned(), "<mfrac>"),
+        (format!(":::: private\n{lemma}\n::::\n\n[See @lem-hidden]{{.private}}"), "\">Lemma P1</a>"),
         ("::: lemma {#lem-hidden .private}\nSECRET\n:::".to_owned(), "Lemma P1"),
         ("A [SECRET]{.tutor} word.".to_owned(), "\">Private: SECRET</mark> word."),
         ("A <tutor>SECRET</tutor> word.".to_owned(), "\">Private: SECRET</mark> word."),
@@ -46,6 +50,20 @@ fn a_private_passage_in_any_syntax_is_labeled_and_leaves_the_public_numbers_alon
         assert_lacks(article(&private, "index.html"), &[":::", "Tutor"]);
         assert_contains(article(&public, "index.html"), &["\">Lemma 1</a>"]);
         assert!(!holds(&public, "SECRET"), "{passage}");
+    }
+}
+
+#[test]
+fn a_page_that_only_it_has_takes_no_chapter() {
+    for site in editions(&[
+        ("site.toml", "numbering = \"chapter\""),
+        ("content/index.md", "# Course\n"),
+        ("content/a.md", "# Sheet\n\n::: private\n{{#include b.md}}\n:::\n"),
+        ("content/b.md", "# Key\n"),
+        ("content/c.md", "---\nprivate: \"true\"\n---\n# Plan\n"),
+        ("content/d.md", "# Logs\n\n::: lemma {#lem-a}\nA.\n:::\n"),
+    ]) {
+        assert_contains(article(&site, "d/index.html"), &["Lemma 2.1"]);
     }
 }
 

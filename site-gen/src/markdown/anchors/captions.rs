@@ -45,6 +45,17 @@ pub(crate) enum Series {
     Private,
 }
 
+impl Series {
+    /// The letter before the numbers.
+    pub(crate) fn prefix(self) -> &'static str {
+        match self {
+            Self::Public => "",
+            Self::Solution => "S",
+            Self::Private => "P",
+        }
+    }
+}
+
 /// The numbered caption of a figure, a table or a block.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(crate) struct Caption {
@@ -73,10 +84,8 @@ impl Caption {
     /// Formats a name such as "Figure 1", "Theorem 2.1" or "Table S1".
     pub(crate) fn name_in(&self, chapter: Option<&str>, words: &Words) -> String {
         let number = match (self.series, chapter) {
-            (Series::Public, None) => self.number.to_string(),
             (Series::Public, Some(chapter)) => format!("{chapter}.{}", self.number),
-            (Series::Solution, _) => format!("S{}", self.number),
-            (Series::Private, _) => format!("P{}", self.number),
+            _ => format!("{}{}", self.series.prefix(), self.number),
         };
         match &self.kind {
             CaptionKind::Figure => say(words, "Figure {number}").replace("{number}", &number),

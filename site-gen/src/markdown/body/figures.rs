@@ -376,6 +376,7 @@ impl Walker<'_> {
         let is_table_caption = self.tree.starts_paragraph() && Caption::after_table_marker(text).is_some();
         let message = match CaptionKind::of(label) {
             _ if self.is_verbatim() => return,
+            _ if text.starts_with(":::") => "this block is shown as text; end it with a line of `:::`",
             None | Some(CaptionKind::Figure) if is_table_caption => {
                 "this caption gets no number; a table's label starts with `tbl-`"
             }

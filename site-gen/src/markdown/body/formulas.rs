@@ -117,6 +117,8 @@ impl Walker<'_> {
             return self.tree.push(Kind::Text(written));
         }
 
+        let (series, _) = self.audience();
+        self.converter().continue_series(series);
         match self.converter().mathml(tex, is_block) {
             Ok(mathml) if mathml.is_empty() => {}
             Ok(mathml) => {

@@ -43,6 +43,10 @@ impl Walker<'_> {
     pub(super) fn audience(&self) -> (Series, bool) {
         let (mut series, mut is_private) = (Series::Public, false);
         for node in self.tree.open_nodes() {
+            // The private edition marks private words in this way.
+            is_private |= node
+                .element()
+                .is_some_and(|it| it.name == "mark" && it.attributes.get("title") == Some("Private"));
             let Kind::Block(block) = &node.kind else { continue };
             is_private |= block.is_private;
             if block.kind.is_private() {

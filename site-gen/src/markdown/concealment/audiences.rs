@@ -207,7 +207,12 @@ impl BlockRules<'_> {
 
 impl<'a> Page<'a> {
     /// Hides the private blocks and the unreleased solutions, and returns their text.
-    pub(super) fn hide_private_blocks(&mut self, found: &NamedBlocks<'a>, rules: BlockRules<'_>) -> String {
+    pub(super) fn hide_private_blocks(
+        &mut self,
+        found: &NamedBlocks<'a>,
+        rules: BlockRules<'_>,
+        has_template: &dyn Fn(&str) -> bool,
+    ) -> String {
         let mut hidden = Vec::new();
         let mut hidden_end = 0;
         let mut first_container = None;
@@ -219,7 +224,16 @@ impl<'a> Page<'a> {
             {
                 self.reveal_element(block);
             }
-            let Some(name) = rules.hiding_name(block) else { continue };
+            let Some(name) = rules.hiding_name(block) else {
+                if let Ok(end) = block.end
+                    && end > hidden_end
+                    && rules.solutions == Some(true)
+                    && !has_template(block.name)
+                {
+                    self.release(block, end);
+                }
+                continue;
+            };
             match &block.end {
                 Ok(end) if is_revealed => self.reveal(block, name, *end),
                 // A block may start in another one and end after it.

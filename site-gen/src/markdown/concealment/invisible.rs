@@ -1,6 +1,7 @@
 //! Elements that browsers don't display, such as `<div hidden>`.
 
 use super::markers::Markers;
+use super::private_edition::TEACHER_ONLY;
 use super::{Page, Reason, TemplateLanguage, attribute_lists};
 use crate::markdown::html::{self, Invisibility, Token, Verdict};
 use crate::markdown::source::closing_tags::ClosingTags;
@@ -43,7 +44,10 @@ impl Markers<'_> {
             return false;
         }
 
-        let first = html::tokens(&text[tag.range.clone()]).into_iter().next();
+        let written = &text[tag.range.clone()];
+        let written =
+            if self.blocks.names.is_private_edition { &written.replace(TEACHER_ONLY, "") } else { written };
+        let first = html::tokens(written).into_iter().next();
         let Some((Token::Open(element), _)) = first else { return false };
         match element.invisibility() {
             None => false,

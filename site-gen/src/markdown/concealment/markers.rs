@@ -55,7 +55,7 @@ impl Markers<'_> {
         page.hide_comments(self.comments, source.is_mdx() || source.dialect.has_components);
         let named = has_names.then(|| page.named_blocks(has_template));
         let private_text =
-            named.as_ref().map_or_default(|named| page.hide_private_blocks(named, self.blocks));
+            named.as_ref().map_or_default(|named| page.hide_private_blocks(named, self.blocks, has_template));
         if has_blocks {
             page.hide_blocks(has_template);
         }

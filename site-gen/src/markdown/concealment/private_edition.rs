@@ -1,10 +1,15 @@
-//! Rewrites the private blocks of every syntax as `::: private`, which the parser labels, for `--with-private`.
+//! Rewrites the private blocks of every syntax as `::: private`, which the parser labels, for `--with-private`. Solutions
+//! become `::: solution` in the same way, so that their items are counted apart.
 
 use super::named_blocks::{NamedBlock, Syntax};
 use super::{Page, SOLUTION};
+use crate::markdown::attributes;
 use crate::markdown::components::key;
 use crate::markdown::source::lines::{continued, last_line};
 use crate::markdown::source::tags::Tag;
+
+/// The class that is also one of those that make an element invisible.
+pub(super) const TEACHER_ONLY: &str = "teacher-only";
 
 /// The tags around private text within a line.
 const INLINE: (&str, &str) = ("<mark title=\"Private\">Private: ", "</mark>");
@@ -12,15 +17,32 @@ const INLINE: (&str, &str) = ("<mark title=\"Private\">Private: ", "</mark>");
 impl Page<'_> {
     /// Shows a block that `name` hides from the public, and that ends at the offset `end`.
     pub(super) fn reveal(&mut self, block: &NamedBlock<'_>, name: &str, end: usize) {
-        let (text, opening) = (self.text, block.opening.clone());
-        let (prefix, before) = last_line(&text[..opening.start]);
-        let ends_line = text[end..].lines().next().is_none_or(|rest| rest.trim().is_empty());
-        if !before.is_empty() || !ends_line || !text[opening.start..end].contains('\n') {
-            return self.reveal_inline(block, end);
+        match self.fills_lines(block, end) {
+            true => self.rewrite(block, name, end, " .unreleased"),
+            false => self.reveal_inline(block, end),
         }
+    }
 
-        let written = &text[opening.clone()];
-        let new_line = format!("\n{}", continued(prefix));
+    /// Gives a released solution the syntax that the parser reads.
+    pub(super) fn release(&mut self, block: &NamedBlock<'_>, end: usize) {
+        let is_other_syntax = !matches!(block.syntax, Syntax::Container | Syntax::Division);
+        if is_other_syntax && key(block.name) == SOLUTION && self.fills_lines(block, end) {
+            self.rewrite(block, block.name, end, "");
+        }
+    }
+
+    fn fills_lines(&self, block: &NamedBlock<'_>, end: usize) -> bool {
+        let (_, before) = last_line(&self.text[..block.opening.start]);
+        let ends_line = self.text[end..].lines().next().is_none_or(|rest| rest.trim().is_empty());
+        let is_quote = self.text[block.opening.clone()].starts_with('>');
+        before.is_empty() && ends_line && (is_quote || self.text[block.opening.start..end].contains('\n'))
+    }
+
+    /// Replaces a block's opening and its closer. A solution gets this `class`, with a space before it.
+    fn rewrite(&mut self, block: &NamedBlock<'_>, name: &str, end: usize, class: &str) {
+        let opening = block.opening.clone();
+        let written = &self.text[opening.clone()];
+        let new_line = format!("\n{}", continued(last_line(&self.text[..opening.start]).0));
         let is_solution = key(name) == SOLUTION;
         let is_only_marker =
             block.name == name || block.syntax == Syntax::Division && block.classes.len() == 1;
@@ -31,17 +53,24 @@ impl Page<'_> {
                 (end..end, format!("{new_line}{new_line}:::")),
             ]
         } else {
-            let title = written.split_once(name).filter(|_| block.syntax == Syntax::Container);
-            let title = title.and_then(|(_, rest)| rest.split('{').next()).unwrap_or_default();
-            let header = if is_solution {
-                format!("::: solution{title} {{.unreleased}}")
-            } else {
-                format!("::: private{title}")
+            let has_list = matches!(block.syntax, Syntax::Container | Syntax::Division);
+            let (words, list) =
+                attributes::split_trailing_list(written).filter(|_| has_list).unwrap_or((written, "{}"));
+            let after_name = words.split_once(name).map_or("", |(_, rest)| rest);
+            let title = match block.syntax {
+                Syntax::Container => after_name,
+                Syntax::Directive => after_name.trim_prefix('}'),
+                _ => after_name.split('"').nth(1).unwrap_or_default(),
+            };
+            let header = match (is_solution, [list.trim_matches(['{', '}']), class].concat().trim()) {
+                (false, _) => format!("::: private {title}"),
+                (true, "") => format!("::: solution {title}"),
+                (true, list) => format!("::: solution {title} {{{list}}}"),
             };
             // An indented or quoted body needs its container, and has no closer to replace.
             let inner = match written.as_bytes()[0] {
-                b'!' | b'?' => Some("!!! note \"\""),
-                b'>' => Some(">"),
+                b'!' | b'?' => Some("!!! note \"\"".to_owned()),
+                b'>' => Some(format!(">{}", after_name.trim_prefix(']'))),
                 _ => None,
             };
             match inner {
@@ -55,7 +84,9 @@ impl Page<'_> {
                 ],
             }
         };
-        self.replaced.extend([start, closer]);
+        self.replaced.push(start);
+        // A block may end where the one around it does, and must close first.
+        self.replaced.insert(0, closer);
     }
 
     /// Shows an HTML element that a class hides from the public. `block` is its start tag.
@@ -63,6 +94,10 @@ impl Page<'_> {
         let end =
             Tag::at(self.text, block.opening.start).and_then(|tag| self.element_end(tag.name, tag.range.end));
         self.reveal(block, "private", end.unwrap_or(block.opening.end));
+        if let Some(offset) = self.text[block.opening.clone()].find(TEACHER_ONLY) {
+            let start = block.opening.start + offset;
+            self.replaced.push((start..start + TEACHER_ONLY.len(), "private".to_owned()));
+        }
     }
 
     fn reveal_inline(&mut self, block: &NamedBlock<'_>, end: usize) {

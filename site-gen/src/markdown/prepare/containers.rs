@@ -104,7 +104,10 @@ impl<'a> Scanner<'a> {
         let title_below = match &kind {
             _ if !title.is_empty() => None,
             ContainerKind::Fold(..) => self.summary(end),
-            ContainerKind::Block(block) if block.is_division => self.first_heading(end),
+            // A heading with an ID is meant to be linked to.
+            ContainerKind::Block(block) if block.is_division && block.is_numbered => {
+                self.first_heading(end).filter(|(title, ..)| !title.contains("{#"))
+            }
             _ => None,
         };
         let (title, title_at, end) = title_below.unwrap_or((title, title_at, end));

@@ -153,6 +153,23 @@ fn with_numbered_environment(tex: String, is_block: bool) -> String {
     )
 }
 
+/// Puts a letter before the numbers of a converted formula's rows.
+pub(in crate::markdown) fn with_prefix(mathml: String, prefix: &str) -> String {
+    const START: &str = "<mtext>(";
+    if prefix.is_empty() {
+        return mathml;
+    }
+    let mut prefixed = String::new();
+    for part in mathml.split_inclusive(START) {
+        let after_digits = part.trim_start_matches(|c: char| c.is_ascii_digit());
+        if after_digits.len() < part.len() && after_digits.starts_with(")</mtext></mtd></mtr>") {
+            prefixed += prefix;
+        }
+        prefixed += part;
+    }
+    prefixed
+}
+
 /// The labeled equations of a page, and the references to them.
 #[derive(Debug, Default)]
 pub(in crate::markdown) struct Labels {

@@ -6,6 +6,7 @@ use foldhash::HashSet;
 use math_core::{LatexToMathML, MathCoreConfig, MathDisplay};
 
 use crate::base::execution::guard::catch_panic_on_stack;
+use crate::markdown::captions::Series;
 use crate::markdown::equations;
 use crate::markdown::html::{self, Token};
 use crate::markdown::macros::Macros;
@@ -14,7 +15,10 @@ use crate::markdown::macros::Macros;
 #[derive(Debug)]
 pub(in crate::markdown) struct Converter {
     macros: Macros,
+    /// The library counts the equations, so each series has its own.
     library: LatexToMathML,
+    series: Series,
+    other_libraries: Vec<(Series, LatexToMathML)>,
 }
 
 /// The maximum length of a formula, in bytes.
@@ -48,11 +52,21 @@ const STYLES: [(&str, &str); 12] = [
 impl Converter {
     /// Creates a converter with the site's macro definitions.
     pub(in crate::markdown) fn new(definitions: &str) -> Self {
-        // This enables `\widetilde`, `\widecheck` and `\utilde`, whose accents some browsers don't stretch.
-        let config = MathCoreConfig { allow_unreliable_rendering: true, ..MathCoreConfig::default() };
         Self {
             macros: Macros::new(definitions),
-            library: LatexToMathML::new(config, Vec::new()).unwrap_or_default(),
+            library: library(),
+            series: Series::Public,
+            other_libraries: Vec::new(),
+        }
+    }
+
+    /// Numbers the following equations in a series.
+    pub(in crate::markdown) fn continue_series(&mut self, series: Series) {
+        if series != self.series {
+            let earlier = self.other_libraries.extract_if(.., |(other, _)| *other == series).next();
+            let next = earlier.map_or_else(library, |(_, library)| library);
+            self.other_libraries.push((self.series, std::mem::replace(&mut self.library, next)));
+            self.series = series;
         }
     }
 
@@ -94,6 +108,9 @@ impl Converter {
         let mathml = catch_panic_on_stack(STACK_PER_BYTE * tex.len().max(64), convert)
             .ok_or("the MathML converter failed")??;
 
+        let is_numbered_by_author = tex.contains(r"\tag");
+        let mathml =
+            if is_numbered_by_author { mathml } else { equations::with_prefix(mathml, self.series.prefix()) };
         rewritten(&mathml)
             .map(equations::decode)
             .ok_or_else(|| "it contains markup, a label or a URL that is not allowed in formulas".to_owned())
@@ -116,6 +133,12 @@ impl Converter {
         }
         accepted
     }
+}
+
+fn library() -> LatexToMathML {
+    // This enables `\widetilde`, `\widecheck` and `\utilde`, whose accents some browsers don't stretch.
+    let config = MathCoreConfig { allow_unreliable_rendering: true, ..MathCoreConfig::default() };
+    LatexToMathML::new(config, Vec::new()).unwrap_or_default()
 }
 
 /// Whether a comment starts directly after a digit, as in `5%`, and does more than join two lines.

@@ -17,7 +17,7 @@ pub(in crate::site) struct Chapter {
 }
 
 impl Site {
-    /// Gives each page the number that it states, or else its position in its folder. A page that is hidden or unpublished
+    /// Gives each page the number that it states, or else its position in its folder. A page that is hidden, unpublished or only included
     /// takes no position, so that both editions agree.
     pub(in crate::site) fn chapters(&self, config: &Config) -> Chapters {
         let mut chapters = Chapters::new();
@@ -27,7 +27,8 @@ impl Site {
             for page in folder.children.iter().map(|index| &self.pages[*index]) {
                 let Some(document) = page.document.as_ref().filter(|_| !page.is_borrowed) else { continue };
                 let is_unpublished = is_marked_as_draft(document, config) || page.is_private();
-                let is_counted = !page.is_index() && !page.is_hidden() && !is_unpublished;
+                let is_included = self.publication.selection.published_by_include.contains(&document.path);
+                let is_counted = !is_included && !page.is_index() && !page.is_hidden() && !is_unpublished;
                 position += usize::from(is_counted);
 
                 let stated = stated_number(&page.title).or_else(|| module_number(document.path.name()));

@@ -2,7 +2,8 @@
 
 use foldhash::HashMap;
 
-use crate::markdown::{Caption, Reference};
+use crate::base::formats::values;
+use crate::markdown::{Caption, Reference, flags};
 use crate::site::{Anchor, AnchorState, Page, PageIndex, Site, Target};
 
 /// The pages that have each label, by their language's root folder and the label.
@@ -64,7 +65,8 @@ impl<'a> Labels<'a> {
 impl Page {
     /// Whether only the private edition has the page.
     pub(crate) fn is_private(&self) -> bool {
-        self.flag("private") == Some(true)
+        let value = self.setting("private").and_then(values::scalar);
+        value.is_some_and(|value| flags::privacy("private", &value).is_some())
     }
 
     /// Whether a reference on this page may show a caption of `target`. Public text reads alike in both editions.

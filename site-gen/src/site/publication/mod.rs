@@ -158,6 +158,8 @@ pub(crate) struct Selection {
     pub(crate) refused: BTreeSet<String>,
     /// The included Markdown files that are in the content folder, but are not meant to be pages.
     pub(crate) snippets: BTreeSet<SourcePath>,
+    /// The included Markdown files that are published only as long as public text includes them.
+    pub(crate) published_by_include: BTreeSet<SourcePath>,
     /// The configurations that cover the same files, but that the build does not apply.
     pub(crate) other_configs: Vec<OtherConfig>,
 }

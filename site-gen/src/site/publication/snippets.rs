@@ -83,6 +83,12 @@ impl Selection {
 
         let mut notes = Vec::new();
         for document in included {
+            let depends_on_include =
+                self.snippets.contains(&document.path) || !roles.is_evidently_public(document);
+            if depends_on_include {
+                self.published_by_include.insert(document.path.clone());
+            }
+
             let pages = self.including_pages(&document.path);
             let is_private = pages.iter().all(|page| drafts.contains(page) || !self.allows(page));
             // A public page may include another part of the same file.
@@ -93,7 +99,7 @@ impl Selection {
                 }
                 (None, _) => continue,
             };
-            if self.snippets.contains(&document.path) || !roles.is_evidently_public(document) {
+            if depends_on_include {
                 notes.push(self.withhold_page(document, reason));
             }
         }
