@@ -124,9 +124,9 @@ The height of the water.
 Four meters.
 :::
 
-## Quiz
+## Flow
 
-${question("1. What flows?")}`;
+${question("What flows?")}`;
 
 const folder = await mkdtemp(join(tmpdir(), "reading-"));
 await writeFiles(folder, {

@@ -239,7 +239,7 @@ fn the_counterexamples_to_play_are_the_ones_that_are_kept_and_one_for_each_rule(
     for family in visible_entries(&kept) {
         for path in visible_entries(&family) {
             let text = std::fs::read_to_string(&path).unwrap();
-            let deeds = text.split(";do=").nth(1).unwrap().split_whitespace().next().unwrap();
+            let deeds = text.split(";do=").nth(1).unwrap().split([';', '\n']).next().unwrap();
             if runs.iter().any(|run| run.split(';').any(|field| field.strip_prefix("do=") == Some(deeds))) {
                 assert!(
                     found.insert(path.file_stem().unwrap().to_owned()),

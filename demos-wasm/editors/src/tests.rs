@@ -117,8 +117,11 @@ fn a_saved_drawing_opens_with_the_authors_question_and_reset_restores_it() {
         let settings = parse_settings(&state);
         let mut saved = open(entry, "here", settings.clone(), Some("Why?")).unwrap();
         assert!(saved.restore(&format!("run:here:{state}")));
-        // The author's drawing has no built-in question, so its link has no answer.
-        let link = format!("{};example", shared.fragment().split(";a=").next().unwrap());
+        // The author's drawing has no built-in question, so its link has no answer. It opens with nothing selected.
+        let fragment = shared.fragment();
+        let fields =
+            fragment.split(";a=").next().unwrap().split(';').filter(|field| !field.starts_with("s="));
+        let link = format!("{};example", Vec::from_iter(fields).join(";"));
         assert_eq!(saved.fragment(), link);
 
         // The example that the drawing was made from is still available.

@@ -348,7 +348,7 @@ fn a_link_without_text_shows_the_heading_or_the_title_that_it_leads_to() {
     let links =
         "[](#terms); [](log.md); [](log.md#tada-entries); [](log.md#spot); [](https://example.org/a).";
     let site = site(&[links, "## [](#terms)Terms"], &[log]);
-    assert_eq!(site.report.diagnostics, []);
+    assert_contains(&only(&site.report, "link-syntax").message, &["`#spot`"]);
     assert_contains(
         &text(&site, "index.html"),
         &["Terms; The log; 🎉 Entries; The log; https://example.org/a.\nTerms#"],

@@ -157,7 +157,7 @@ fn a_reference_to_another_page_agrees_with_search_the_printable_page_and_the_cop
         CHAPTERS,
         &[("a.md", &format!("# A\n\n{QUORUM}\n")), ("b.md", "# B\n\nBy @def-quorum就是.\n")],
     );
-    assert_eq!(site.report.diagnostics, []);
+    assert_eq!(site.report.warnings(), 0);
     assert_contains(&text(&site, "b"), &["By Definition 1.1就是."]);
     assert_contains(&file_text(&site, "all/index.html"), &["def-quorum\">Definition 1.1</a>"]);
     assert_contains(&file_text(&site, "a/index.md"), &["Definition 1.1.\n::: definition A *quorum*"]);

@@ -7,7 +7,7 @@ use crate::support::program::run;
 use crate::support::site_in_memory::{assert_contains, line};
 
 /// What may follow a key on its line. Each key accepts at least one of these.
-const VALUES: [&str; 14] = [
+const VALUES: [&str; 15] = [
     " = false",
     " = 'en'",
     " = 'https://example.org/'",
@@ -15,6 +15,7 @@ const VALUES: [&str; 14] = [
     " = '..'",
     " = 'book'",
     " = 'used'",
+    " = 'chapter'",
     " = 'index-html'",
     " = ['a.css']",
     " = [{ label = 'A', url = 'a.md' }]",

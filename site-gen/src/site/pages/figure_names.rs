@@ -124,7 +124,8 @@ impl Site {
             return None;
         }
         let has_no_name = |(anchor, document): (&Anchor, &Arc<Document>)| {
-            document.is_unnamed(&anchor.id) || document.caption_with_id(&anchor.id).is_some()
+            page.url == from && document.is_unnamed(&anchor.id)
+                || document.caption_with_id(&anchor.id).is_some()
         };
         if anchor.zip(page.document.as_ref()).is_some_and(has_no_name) {
             return None;

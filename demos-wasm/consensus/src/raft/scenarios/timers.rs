@@ -242,6 +242,7 @@ pub(in crate::raft) const HELLO: ScenarioOf<Raft> = Scenario {
             act: |now| vec![Intervention::Crash(leader_or_first(now))],
             say: |now| format!("{} has crashed after committing five writes.", first_leader(now)),
         },
+        Cue { when: |now| candidate(now).is_some(), act: nothing, say: first_timeout },
         ELECTED,
     ],
     ..Scenario::new("hello", "Five writes survive a crash")

@@ -74,7 +74,7 @@ fn each_session_guarantee_is_violated_by_its_own_anomaly() {
     let cases: [(&[&str], &[Model]); 6] = [
         (&["0 write 1", "1 read 1", "1 read nil"], &[MonotonicReads]),
         (&["0 write 1", "0 read nil"], &[ReadYourWrites]),
-        (&["0 write 1", "0 write 2", "1 read 2", "1 read 1"], &[MonotonicWrites]),
+        (&["0 write 1", "0 write 2", "1 read 2", "1 read 1"], &[MonotonicWrites, MonotonicReads]),
         (&["0 write [x 1]", "0 write [y 1]", "1 read [y 1]", "1 read [x nil]"], &[MonotonicWrites]),
         (
             &["0 write [x 1]", "1 read [x 1]", "1 write [y 1]", "2 read [y 1]", "2 read [x nil]"],

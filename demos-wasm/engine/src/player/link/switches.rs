@@ -4,7 +4,6 @@
 
 use std::fmt;
 
-use crate::player::input::command::Word;
 use crate::sim::{NodeId, TimedIntervention};
 
 /// The result of an action that takes a node offline, or brings it back.
@@ -20,9 +19,12 @@ impl SwitchChange {
     /// Returns `None` for another field, or if the link has no intervention at the step.
     pub(super) fn parse(field: &str, interventions: &[TimedIntervention]) -> Option<Self> {
         let mut numbers = field.strip_prefix("off-")?.split('-');
-        let step = usize::parse_word(numbers.next()?)?;
+        let step: usize = numbers.next()?.parse().ok()?;
         let after = *interventions.iter().find(|it| it.step == step)?;
-        Some(Self { after, off: numbers.filter_map(NodeId::parse_word).collect() })
+        Some(Self {
+            after,
+            off: numbers.filter_map(|code| Some(NodeId(code.parse::<u8>().ok()?.checked_sub(1)?))).collect(),
+        })
     }
 }
 
