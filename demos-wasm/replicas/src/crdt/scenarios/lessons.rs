@@ -139,13 +139,13 @@ pub(crate) const LIKES_TWICE: ScenarioOf<Crdt> = Scenario {
             if lacks(now, DisabledRule::SumForMax) {
                 return "The phone adds the stacks, so the two old likes count again: it shows 7.".to_owned();
             }
-            "The phone keeps the taller copy of each stack: the laptop’s 3 and its own 2.".to_owned()
+            "The phone keeps the taller copy of each stack: the laptop’s 3 and its own 2. Together, the two stacks make 5 likes.".to_owned()
         }),
         Cue::when(|now| !has_messages_in_flight(now)).act(|_| vec![sync(PHONE)]).say(|now| {
             if lacks(now, DisabledRule::SumForMax) {
                 return "The duplicate is added too, so the phone shows 11.".to_owned();
             }
-            "The duplicate has no taller stack, so it changes nothing.".to_owned()
+            "The duplicate arrives too. Neither of its stacks is taller than the phone’s copy, so the merge changes nothing.".to_owned()
         }),
         Cue::when(|now| seen_count(now, LAPTOP) == 5).say(how_many_likes),
     ],

@@ -134,7 +134,7 @@ impl<'a> Picture<'a> {
                     (Kind::OrSet, [_]) => ("seen tag", "removed"),
                     (Kind::LwwSet, [only]) => (rule, if is_kept(only) { "kept" } else { "removed" }),
                     (Kind::GSet | Kind::TwoPhaseSet, [only]) if is_kept(only) => ("union", "kept"),
-                    (Kind::TwoPhaseSet, [_]) => ("tombstone", "removed"),
+                    (Kind::TwoPhaseSet, [_]) => return verdict("tombstone", "wins", Color::Red),
                     _ => return None,
                 };
                 verdict(reason, outcome, if outcome == "removed" { Color::Red } else { Color::Green })

@@ -89,6 +89,9 @@ impl Picture<'_> {
             };
         let head_start = if is_guided && !transit.is_duplicate && has_duplicate() {
             600
+        } else if is_guided && transit.is_duplicate && from.0.abs_diff(to.0) > 1 {
+            // It would cover the duplicate for the nearer lane.
+            330
         } else if is_guided {
             120
         } else {
