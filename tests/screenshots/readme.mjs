@@ -23,7 +23,7 @@ const PAGE = { page: MODULE_2, figure: "raft-log", step: 2 };
 const DEMOS = [
   { page: MODULE_2, figure: "raft-election", step: 2 },
   { page: MODULE_1, figure: "vector-clocks", step: 4 },
-  { page: MODULE_3, figure: "crdt-2", step: 3 },
+  { page: MODULE_3, figure: "crdt-2", step: 2 },
 ];
 
 const LAPTOP = { width: 1280, height: 1090 };
