@@ -33,13 +33,13 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
                 Unresolved::Ambiguous(owners) => {
                     let [first, second] = [0, 1].map(|at| site.pages[owners[at]].file());
                     warning(&format!("both `{first}` and `{second}` have that label"))
-                        .hint(&format!("rename one, or link to its page, as in `[](page.md#{label})`"))
+                        .hint(format!("rename one, or link to its page, as in `[](page.md#{label})`"))
                 }
                 Unresolved::Missing if !site.has_private_label(label) => {
                     let warning = warning("nothing is numbered with that label");
                     match guesses.nearest(label, captions().map(|caption| caption.id.as_str())) {
                         _ if !*is_textbook => warning.note(),
-                        Some(nearest) => warning.hint(&format!("did you mean `@{nearest}`?")),
+                        Some(nearest) => warning.hint(format!("did you mean `@{nearest}`?")),
                         None => warning.hint("add the label, or write `\\@` to keep the text"),
                     }
                 }

@@ -59,6 +59,34 @@ fn read_fences(
     problems.chain(notes).collect()
 }
 
+/// Returns a page's front matter, the offset after it, and its diagnostics.
+fn read_front_matter(
+    path: &SourcePath,
+    text: &str,
+    dialect: Dialect,
+) -> (FrontMatter, usize, Vec<Diagnostic>) {
+    let (front_matter, markdown_start, mut problems) = front_matter::split(path, text);
+    if dialect.syntax().lenient_front_matter {
+        front_matter::tolerate(&text[..markdown_start], &mut problems);
+    }
+    if dialect.tool.is_none() {
+        problems.extend(heading_in_front_matter(path, text, markdown_start));
+    }
+    (front_matter, markdown_start, problems)
+}
+
+/// Takes the tree from a body, and runs its passes. Excerpts come first, because they have no footnotes or questions.
+fn structured_nodes(body: &mut body::Body) -> Vec<Node> {
+    let mut nodes = std::mem::take(&mut body.nodes);
+    if !body.captions.is_empty() {
+        structure::excerpts::of_captions(&nodes, &mut body.captions, &body.fences);
+    }
+    let fields = body.metadata.iter_mut().map(|field| &mut field.nodes);
+    let mut header = Vec::from_iter(std::iter::once(&mut body.title_nodes).chain(fields));
+    structure::run_passes(&mut nodes, &mut header, &body.headings);
+    nodes
+}
+
 /// Like [`parse`], but uses the site's settings and its catalog of demos.
 pub(crate) fn parse_for_site(
     path: &SourcePath,
@@ -67,15 +95,7 @@ pub(crate) fn parse_for_site(
     inputs: &PageInputs,
     catalog: &Catalog,
 ) -> Document {
-    let (front_matter, markdown_start, mut problems) = front_matter::split(path, text);
-    if options.dialect.syntax().lenient_front_matter {
-        front_matter::tolerate(&text[..markdown_start], &mut problems);
-    }
-
-    if options.dialect.tool.is_none() {
-        problems.extend(heading_in_front_matter(path, text, markdown_start));
-    }
-
+    let (front_matter, markdown_start, mut problems) = read_front_matter(path, text, options.dialect);
     let opening = opening(&front_matter, options.dialect);
     let lists_pages = lists_pages(path, text, markdown_start, &front_matter, options.dialect);
     let context =
@@ -105,15 +125,8 @@ pub(crate) fn parse_for_site(
     let Title { text: title, frozen_text: frozen_title, has_html_title, has_late_h1 } =
         Title::take(&mut body, path, &front_matter, options.dialect, has_raw_title);
     let definitions = glossary_definitions(&front_matter, &body);
-    if !body.captions.is_empty() {
-        structure::excerpts::of_captions(&body.nodes, &mut body.captions, &body.fences);
-    }
-
     let original_ids = body.aliases(options.dialect.syntax().heading_ids.unwrap_or(IdStyle::Trimmed));
-    let fields = body.metadata.iter_mut().map(|field| &mut field.nodes);
-    let mut header = Vec::from_iter(std::iter::once(&mut body.title_nodes).chain(fields));
-    let mut nodes = body.nodes;
-    structure::run_passes(&mut nodes, &mut header, &body.headings);
+    let nodes = structured_nodes(&mut body);
     let mut misplaced = Vec::new();
     let question_ids = question_ids::attach(&nodes, &body.question_ids, &mut misplaced);
     problems.extend(misplaced.iter().map(|problem| problem.diagnostic(path, place)));

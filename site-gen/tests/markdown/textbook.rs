@@ -226,7 +226,7 @@ fn an_incremental_build_equals_a_cold_one_after_random_edits() {
             [rng.random_range(0..4)];
         let name = rng.random_range('a'..='d');
         project
-            .write(&format!("content/{name}.md"), &format!("---\ntitle: Page {name}\n{header}---\n\n{body}"));
+            .write(&format!("content/{name}.md"), format!("---\ntitle: Page {name}\n{header}---\n\n{body}"));
 
         let warm = builder.generate(&project.options(), &Silent).unwrap();
         assert!(warm.output == project.generate().output, "step {step}");
