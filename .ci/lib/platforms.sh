@@ -12,7 +12,7 @@ install_target() {
 # Usage: cross_clippy TARGET CARGO_ARGUMENTS...
 cross_clippy() {
   install_target "$1"
-  TARGET_CC=true TARGET_AR=true SDKROOT=/ clippy --target "$@"
+  TARGET_CC=true TARGET_CXX=true TARGET_AR=true SDKROOT=/ clippy --target "$@"
 }
 
 # Copies the book's sources. Without `demos-wasm` beside them, a program uses the demos that it embeds.
