@@ -184,3 +184,12 @@ fn thousands_of_placeholders_in_one_html_block_keep_their_text() {
     let site = crate::support::site_in_memory::plain_page(&"<x-y>\n***\n".repeat(5_000));
     assert_eq!(crate::support::site_in_memory::home_article(&site).matches("&lt;x-y&gt;").count(), 5_000);
 }
+
+#[test]
+fn a_table_keeps_its_text_at_the_depth_limit() {
+    for depth in 216..=221 {
+        let table = ["| Head |", "|-|", "| zebra |"].map(|row| "> ".repeat(depth) + row).join("\n");
+        let site = from_content(&[("README.md", &format!("# Deep\n\n{table}\n"))]);
+        assert!(file_text(&site, "index.html").split_once("<main").unwrap().1.contains("zebra"), "{depth}");
+    }
+}

@@ -41,7 +41,10 @@ impl TreeBuilder {
     pub(in crate::markdown) fn open(&mut self, node: impl Into<Node>) {
         let mut node = node.into();
         self.count += 1;
-        if self.is_at_depth_limit() {
+        // A table shows only what is in its cells, so its rows and cells may exceed the limit.
+        let is_in_table =
+            |parent: &Node| matches!(parent.kind, Kind::Table(_) | Kind::TableHead | Kind::TableRow);
+        if self.is_at_depth_limit() && !self.open.last().is_some_and(is_in_table) {
             self.siblings_mut().append(&mut node.children);
         } else {
             self.open.push(node);
