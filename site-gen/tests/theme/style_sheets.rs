@@ -82,3 +82,13 @@ fn no_style_sheet_of_the_head_waits_for_a_script() {
     assert!(head.matches("rel=\"stylesheet\"").count() >= 3, "{head}");
     assert!(head.rfind("rel=\"stylesheet\"") < head.find("<script"), "{head}");
 }
+
+/// A browser requests the files below a blocking script only after a further round trip.
+#[test]
+fn nothing_in_the_head_waits_for_the_theme_script() {
+    let files = [("templates/head.html", "<link rel=\"stylesheet\" href=\"own.css\">")];
+    let site = Project::with("", &files).built();
+    let (head, _) = site.text("index.html").split_once("</head>").unwrap();
+    let (before, after) = head.split_once("assets/theme-").unwrap();
+    assert!(before.contains("own.css") && !after.contains("<link") && !after.contains("<script"), "{head}");
+}
