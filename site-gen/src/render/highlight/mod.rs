@@ -11,6 +11,7 @@ mod session;
 mod shell;
 #[cfg(test)]
 mod shell_and_yaml_tests;
+mod writer;
 mod yaml;
 
 use std::collections::BTreeMap;
@@ -23,8 +24,8 @@ use self::budget::Condensed;
 pub(crate) use self::budget::MAX_LINE;
 pub(super) use self::lines::clear_line_caches;
 use self::scanner::Scanner;
+use self::writer::{Highlighted, Writer};
 use crate::base::diagnostic::nearest;
-use crate::base::web::html::{escaped_text as escaped, push_escaped};
 use crate::site::config::syntaxes::Syntaxes;
 
 static SYNTAXES: LazyLock<SyntaxSet> = LazyLock::new(two_face::syntax::extra_newlines);
@@ -240,8 +241,14 @@ pub(crate) fn first_skipped_line(label: &str, code: &str, own: &Syntaxes) -> Opt
 /// share a span.
 #[must_use]
 pub(crate) fn highlight(label: &str, code: &str) -> String {
-    let Some(language) = language(label).filter(|_| !is_plain(label)) else { return escaped(code) };
-    let mut writer = Writer { html: String::with_capacity(3 * code.len()), open: None };
+    highlight_built_in(label, code).html
+}
+
+fn highlight_built_in(label: &str, code: &str) -> Highlighted {
+    let Some(language) = language(label).filter(|_| !is_plain(label)) else {
+        return Highlighted::plain(code);
+    };
+    let mut writer = Writer::new(code);
     match language {
         Language::Shell => shell::lex(Scanner::new(code, &mut writer)),
         Language::Yaml => yaml::lex(Scanner::new(code, &mut writer)),
@@ -275,9 +282,9 @@ pub(crate) fn own_syntax<'a>(label: &str, own: &'a Syntaxes) -> Option<(&'a Synt
 }
 
 /// Like [`highlight`], but prefers the site's own grammars.
-fn highlight_with(label: &str, code: &str, own: &Syntaxes) -> String {
-    let Some((syntax, set)) = own_syntax(label, own) else { return highlight(label, code) };
-    let mut writer = Writer { html: String::with_capacity(3 * code.len()), open: None };
+fn highlight_with(label: &str, code: &str, own: &Syntaxes) -> Highlighted {
+    let Some((syntax, set)) = own_syntax(label, own) else { return highlight_built_in(label, code) };
+    let mut writer = Writer::new(code);
     lines::read_uncached(syntax, set, code, |text, class| writer.write(text, class));
     writer.finish()
 }
@@ -293,11 +300,20 @@ fn without_removed_lines(
     marks.keys().any(is_removed).then(|| {
         let kept = code.lines().zip(1..).filter(|(_, number)| !is_removed(number));
         let kept = Vec::from_iter(kept.map(|(line, _)| line)).join("\n");
-        session::highlight(label, &kept, own).map_or(kept, |(_, commands)| commands)
+        session::highlight(label, &kept, own).map_or(kept, |transcript| transcript.commands)
     })
 }
 
-/// Returns the HTML of a code block, and the text to copy if that is not the whole block.
+/// A rendered code block.
+pub(super) struct Block {
+    pub(super) html: String,
+    /// The text to copy, if that is not the whole block.
+    pub(super) copied: Option<String>,
+    /// Whether it has line numbers or prompts, whose styles are in `code.css`.
+    pub(super) needs_sheet: bool,
+}
+
+/// Renders a code block.
 ///
 /// `marks` has the elements that wrap its marked lines, by 1-based position, and
 /// `first_number` is the number shown beside its first line, if lines are numbered.
@@ -307,16 +323,20 @@ pub(super) fn block(
     marks: &BTreeMap<usize, String>,
     first_number: Option<u32>,
     own: &Syntaxes,
-) -> (String, Option<String>) {
-    let (transcript, commands) = session::highlight(label, code, own).unzip();
-    let html =
-        transcript.filter(|_| own.find(label).is_none()).unwrap_or_else(|| highlight_with(label, code, own));
-    let copied = without_removed_lines(label, code, marks, own).or(commands);
+) -> Block {
+    let transcript = session::highlight(label, code, own);
+    let copied = without_removed_lines(label, code, marks, own)
+        .or_else(|| Some(transcript.as_ref()?.commands.clone()));
+    let (highlighted, has_prompts) = match transcript.filter(|_| own.find(label).is_none()) {
+        Some(transcript) => (Highlighted::from_lines(transcript.html), transcript.has_prompts),
+        None => (highlight_with(label, code, own), false),
+    };
     if marks.is_empty() && first_number.is_none() {
-        return (html, copied);
+        return Block { html: highlighted.html, copied, needs_sheet: has_prompts };
     }
 
-    let lines = balanced_lines(&html);
+    let lines = highlighted.lines();
+    let needs_sheet = has_prompts || first_number.is_some() && !lines.is_empty();
     let first = first_number.map(|first| first as usize);
     let width = (first.unwrap_or(0) + lines.len()).saturating_sub(1).to_string().len();
     let lines = lines.into_iter().enumerate().map(|(index, line)| {
@@ -329,22 +349,7 @@ pub(super) fn block(
             None => format!("{number}{line}\n"),
         }
     });
-    (lines.collect(), copied)
-}
-
-/// Splits highlighted code into lines. A multiline token is closed and reopened on each line, so that elements nest
-/// properly.
-fn balanced_lines(html: &str) -> Vec<String> {
-    let mut open = "";
-    let lines = html.lines().map(|line| {
-        let start = open;
-        if let Some(tag) = line.rfind('<').and_then(|at| line[at..].split_inclusive('>').next()) {
-            open = if tag == "</span>" { "" } else { tag };
-        }
-        let end = if open.is_empty() { "" } else { "</span>" };
-        format!("{start}{line}{end}")
-    });
-    lines.collect()
+    Block { html: lines.collect(), copied, needs_sheet }
 }
 
 pub(super) fn is_plain(label: &str) -> bool {
@@ -389,43 +394,6 @@ fn find_syntax(label: &str) -> Option<&'static SyntaxReference> {
     // A file name such as `pyproject.toml` also identifies a language.
     let by_extension = || SYNTAXES.find_syntax_by_extension(name.rsplit_once('.')?.1);
     SYNTAXES.find_syntax_by_token(name).or_else(by_extension)
-}
-
-struct Writer {
-    html: String,
-    open: Option<char>,
-}
-
-impl Writer {
-    fn write(&mut self, text: &str, class: Option<char>) {
-        if text.is_empty() {
-            return;
-        }
-        // Whitespace has no color, so it stays in the open span.
-        if class != self.open && !text.trim_start().is_empty() {
-            self.close();
-            if let Some(class) = class {
-                self.html.push_str("<span class=\"");
-                self.html.push(class);
-                self.html.push_str("\">");
-            }
-            self.open = class;
-        }
-        push_escaped(text, &mut self.html);
-    }
-
-    fn close(&mut self) {
-        if self.open.take().is_some() {
-            // Move trailing whitespace outside, so that the span ends with its token.
-            let end = self.html.trim_end().len();
-            self.html.insert_str(end, "</span>");
-        }
-    }
-
-    fn finish(mut self) -> String {
-        self.close();
-        self.html
-    }
 }
 
 #[cfg(test)]

@@ -1,6 +1,7 @@
 //! Terminal transcripts: tells prompts, commands and output apart, so that only commands are highlighted and copied.
 
-use super::{balanced_lines, escaped, highlight_with};
+use super::highlight_with;
+use crate::base::web::html::escaped_text as escaped;
 use crate::site::config::syntaxes::Syntaxes;
 
 /// The labels of transcripts.
@@ -39,10 +40,18 @@ struct Prompt {
     language: &'static str,
 }
 
-/// Returns the HTML of a transcript and the text of its commands, or `None` if the block is not a transcript.
-pub(super) fn highlight(label: &str, code: &str, own: &Syntaxes) -> Option<(String, String)> {
+pub(super) struct Transcript {
+    /// Every element ends on the line on which it starts.
+    pub(super) html: String,
+    pub(super) commands: String,
+    /// Whether the prompts are marked up. Those of a block without a label are not.
+    pub(super) has_prompts: bool,
+}
+
+/// Returns `None` if the block is not a transcript.
+pub(super) fn highlight(label: &str, code: &str, own: &Syntaxes) -> Option<Transcript> {
     if label.is_empty() {
-        return only_commands(code).map(|commands| (escaped(code), commands));
+        return Some(Transcript { commands: only_commands(code)?, html: escaped(code), has_prompts: false });
     }
 
     let is = |labels: &[&str]| labels.iter().any(|known| known.eq_ignore_ascii_case(label));
@@ -83,7 +92,7 @@ pub(super) fn highlight(label: &str, code: &str, own: &Syntaxes) -> Option<(Stri
         commands.extend(command.iter().flat_map(|(_, text)| [*text, "\n"]));
         (at, is_comment) = (at + command.len(), false);
     }
-    Some((html, commands.trim_end().to_owned()))
+    Some(Transcript { html, commands: commands.trim_end().to_owned(), has_prompts: true })
 }
 
 /// Returns the commands of a block that has nothing but commands after `$ `, and comments. Without a label, any other
@@ -115,7 +124,7 @@ fn only_commands(code: &str) -> Option<String> {
 
 fn write_command(lines: &[(&str, &str)], language: &str, own: &Syntaxes, html: &mut String) {
     let text: String = lines.iter().flat_map(|(_, text)| [text, "\n"]).collect();
-    for ((prompt, _), line) in lines.iter().zip(balanced_lines(&highlight_with(language, &text, own))) {
+    for ((prompt, _), line) in lines.iter().zip(highlight_with(language, &text, own).lines()) {
         if !prompt.is_empty() {
             html.push_str(&format!("<span class=\"prompt\">{}</span>", escaped(prompt)));
         }
