@@ -86,6 +86,8 @@ pub struct Document {
     pub(crate) has_summary: bool,
     /// Whether the body has a definition, a proof or a similar block.
     pub(crate) has_blocks: bool,
+    /// Whether an element has the class `cards`.
+    pub(crate) has_cards: bool,
     /// Whether the body has an `<h2>` to `<h6>`.
     pub(crate) has_html_headings: bool,
     /// The number of words of prose, including the sentences in plain text blocks.

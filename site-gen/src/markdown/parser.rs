@@ -140,6 +140,7 @@ pub(crate) fn parse_for_site(
         has_formula: contents.formula || Contents::of(&body.title_nodes).formula,
         has_summary: contents.summary,
         has_blocks: contents.block,
+        has_cards: contents.cards,
         has_html_headings: contents.html_heading,
         title_nodes: body.title_nodes,
         title_id: body.title_id,
@@ -188,6 +189,7 @@ struct Contents {
     summary: bool,
     block: bool,
     html_heading: bool,
+    cards: bool,
 }
 
 impl Contents {
@@ -198,6 +200,7 @@ impl Contents {
             found.summary |= matches!(node.kind, Kind::Summary(_));
             found.block |= node.is_block();
             found.html_heading |= node.html_heading().is_some();
+            found.cards |= node.element().is_some_and(|element| element.has_class("cards"));
         }
         found
     }

@@ -55,6 +55,10 @@ impl Element {
         Self::with_attribute(name, "class", class).ending_line()
     }
 
+    pub(crate) fn has_class(&self, class: &str) -> bool {
+        self.attributes.get("class").is_some_and(|classes| classes.split_whitespace().any(|it| it == class))
+    }
+
     pub(crate) fn ending_line(self) -> Self {
         Self { ends_line: true, ..self }
     }

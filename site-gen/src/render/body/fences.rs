@@ -10,6 +10,7 @@ use crate::base::locale::words::say;
 use crate::base::web::html::escaped;
 use crate::markdown::{Attributes, DemoFence, Document, Fence, WidgetFence};
 use crate::render::html::diagram_figure::DiagramFigure;
+use crate::render::interactive::demo::{DemoFigure, Placement};
 use crate::render::interactive::{demo, exercise, widget};
 use crate::render::theme::tokens;
 use crate::render::{diagram, highlight, mermaid};
@@ -29,7 +30,7 @@ struct HighlightedCode {
     /// The attributes of the block, each after a space.
     attributes: String,
     html: String,
-    /// Whether it has numbered or marked lines, or prompts, whose styles are in `code.css`.
+    /// See [`highlight::Block::needs_sheet`].
     needs_sheet: bool,
 }
 
@@ -100,12 +101,10 @@ impl Writer<'_> {
         }
 
         let settings = format!("{demo:?}{provided:?}");
-        let mut figure = cache.block(&["demo", &ids.id, &settings], || demo::figure(demo, provided, &ids.id));
-        // The demo's own caption is the last one, after any in its preview.
-        if let Some((caption, at)) = fence.caption.zip(figure.rfind("<figcaption>")) {
-            let number = captions::number(&self.sheet.document.captions[caption], true);
-            figure.insert_str(at + "<figcaption>".len(), &number);
-        }
+        let figure = cache.block(&["demo", &ids.id, &settings], || DemoFigure::new(demo, provided, &ids.id));
+        let number = fence
+            .caption
+            .map_or_default(|index| captions::number(&self.sheet.document.captions[index], true));
         let style = self.sheet.demo_style.take().map_or_default(|url| {
             let href = relative_url(&page.url, url);
             format!("<link rel=\"stylesheet\" href=\"{}\">\n", escaped(&href))
@@ -117,8 +116,9 @@ impl Writer<'_> {
             _ => " lang=\"en\" dir=\"ltr\"",
         };
         let names = demo::former_id_attribute(former_id) + &demo::labels_attribute(&ids.labels);
-        let start = format!("<figure{language} class=\"demo\"{names}");
-        self.block(style + &figure.replacen("<figure class=\"demo\"", &start, 1));
+        self.block(
+            style + &figure.map_or_default(|figure| figure.html(&Placement { language, names, number })),
+        );
     }
 
     fn widget(&mut self, fence: &WidgetFence) {
@@ -178,7 +178,8 @@ fn render(fence: &Fence, cache: &Cache, has_line_numbers: bool, own: &Syntaxes) 
             return Rendered::Diagram(drawing);
         }
 
-        let (html, copied) = highlight::block(label, code, &fence.marks, first_number, own);
+        let highlight::Block { html, copied, needs_sheet } =
+            highlight::block(label, code, &fence.marks, first_number, own);
         let copy = copied.map_or_default(|text| format!(" data-copy=\"{}\"", escaped(&text)));
         let width = if is_text(label, own) {
             columns::attribute(columns::count(code, first_number))
@@ -187,7 +188,7 @@ fn render(fence: &Fence, cache: &Cache, has_line_numbers: bool, own: &Syntaxes) 
         };
         Rendered::Code(HighlightedCode {
             attributes: format!(" data-language=\"{}\"{width}{copy}", escaped(label)),
-            needs_sheet: html.contains("<span data-line=") || html.contains("<span class=\"prompt\">"),
+            needs_sheet,
             html,
         })
     })

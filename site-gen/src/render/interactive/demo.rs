@@ -1,32 +1,63 @@
 //! Renders a demo's `<figure>`, with a static preview and a step-by-step description that work without JavaScript.
 
 use demos::figure::{Settings, Value};
+use serde::{Deserialize, Serialize};
 
 use crate::base::catalog::Demo;
 use crate::base::web::html::escaped;
 use crate::markdown::DemoFence;
 
-/// Renders a demo's `<figure>` element. `id` must be unique on the page.
-#[must_use]
-pub(crate) fn figure(demo: &DemoFence, provided: &Demo, id: &str) -> String {
-    // A failed preview has already been reported by an earlier stage.
-    let Ok(preview) = provided.provider().preview(&demo.request()) else { return String::new() };
-    let family = provided.family();
-    let predict = demo.predict.as_ref().map_or_default(|text| format!(" data-predict=\"{}\"", escaped(text)));
-    let ask = demo.ask.as_ref().map_or_default(|id| format!(" data-ask=\"{}\"", escaped(id)));
-    let caption = demo.caption.as_deref().unwrap_or(&provided.manifest().summary);
-    format!(
-        "<figure class=\"demo\" id=\"{id}\" data-demo=\"{name}\" data-family=\"{family}\" data-settings=\"{settings}\"{ask}{predict}>\n\
-         <div class=\"demo-stage\">{stage}</div>\n\
-         <details class=\"demo-story\"><summary>What happens, step by step</summary>\n{story}\n</details>\n\
-         <figcaption>{caption}</figcaption>\n</figure>\n",
-        id = escaped(id),
-        name = escaped(&demo.id),
-        settings = escaped(&demo.run.clone().unwrap_or_else(|| settings_text(&demo.settings))),
-        stage = preview.stage,
-        story = preview.story,
-        caption = escaped(caption),
-    )
+/// The parts of a demo's `<figure>`, as HTML. They are cached once for all pages and languages.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct DemoFigure {
+    /// Each follows a space.
+    attributes: String,
+    /// The static preview and the description.
+    contents: String,
+    caption: String,
+}
+
+/// What a page adds to a [`DemoFigure`], as HTML.
+#[derive(Default)]
+pub(crate) struct Placement<'a> {
+    /// The attributes of the figure's language, each after a space.
+    pub(crate) language: &'a str,
+    /// The attributes with the figure's other names, each after a space.
+    pub(crate) names: String,
+    /// The start of a numbered figure's caption.
+    pub(crate) number: String,
+}
+
+impl DemoFigure {
+    /// `id` must be unique on the page. Returns `None` if the preview fails, which an earlier stage has reported.
+    pub(crate) fn new(demo: &DemoFence, provided: &Demo, id: &str) -> Option<Self> {
+        let preview = provided.provider().preview(&demo.request()).ok()?;
+        let predict =
+            demo.predict.as_ref().map_or_default(|text| format!(" data-predict=\"{}\"", escaped(text)));
+        let ask = demo.ask.as_ref().map_or_default(|id| format!(" data-ask=\"{}\"", escaped(id)));
+        let attributes = format!(
+            " id=\"{id}\" data-demo=\"{name}\" data-family=\"{family}\" data-settings=\"{settings}\"{ask}{predict}",
+            id = escaped(id),
+            name = escaped(&demo.id),
+            family = provided.family(),
+            settings = escaped(&demo.run.clone().unwrap_or_else(|| settings_text(&demo.settings))),
+        );
+        let contents = format!(
+            "<div class=\"demo-stage\">{}</div>\n\
+             <details class=\"demo-story\"><summary>What happens, step by step</summary>\n{}\n</details>",
+            preview.stage, preview.story,
+        );
+        let caption = escaped(demo.caption.as_deref().unwrap_or(&provided.manifest().summary));
+        Some(Self { attributes, contents, caption })
+    }
+
+    pub(crate) fn html(&self, Placement { language, names, number }: &Placement<'_>) -> String {
+        let Self { attributes, contents, caption } = self;
+        format!(
+            "<figure{language} class=\"demo\"{names}{attributes}>\n{contents}\n\
+             <figcaption>{number}{caption}</figcaption>\n</figure>\n"
+        )
+    }
 }
 
 /// Formats the attribute with which scripts find a figure by the ID that it used to have on this page.

@@ -1,9 +1,8 @@
 //! The chapters of a printable page. Each is cached, so that an edit renders only its own chapter again.
 
 use foldhash::HashMap;
-use serde::{Deserialize, Serialize};
 
-use super::{RenderContext, frame, has_demo};
+use super::{RenderContext, has_demo};
 use crate::base::caching::hash::{Key, Parts};
 use crate::markdown::Document;
 use crate::render::body::Sheet;
@@ -68,13 +67,6 @@ pub(in crate::render) struct Chapter<'a> {
     key: Key,
 }
 
-/// The facts about a chapter's text that the rest of the printable page depends on.
-#[derive(Serialize, Deserialize)]
-pub(super) struct Summary {
-    pub(super) outline: Entry,
-    pub(super) has_cards: bool,
-}
-
 impl Chapter<'_> {
     /// Returns the HTML below the chapter's title.
     pub(in crate::render) fn html(&self) -> String {
@@ -95,14 +87,11 @@ impl Chapter<'_> {
         format!("<!--{}-->", blake3::Hash::from(self.key))
     }
 
-    pub(super) fn summary(&self) -> Summary {
-        let key = Parts::default().add(self.key).add("summary").key();
-        self.shared
-            .cache
-            .result(key, || Summary { outline: self.outline(), has_cards: frame::has_cards(&self.html()) })
+    /// Returns the chapter's entry in the table of contents, with its second-level headings.
+    pub(super) fn entry(&self) -> Entry {
+        self.shared.cache.result(Parts::default().add(self.key).add("entry").key(), || self.outline())
     }
 
-    /// Returns the chapter's entry in the table of contents, with its second-level headings.
     fn outline(&self) -> Entry {
         let mut children = outline::outline(self.document, self.shared.config, &self.page.language);
         children.retain(|entry| entry.level == 2);

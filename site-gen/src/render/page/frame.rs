@@ -216,13 +216,6 @@ fn is_splash(page: &Page) -> bool {
     is_set_to(page, "layout", "home") || is_set_to(page, "template", "splash")
 }
 
-/// Whether an element in `html` has the class `cards`.
-pub(super) fn has_cards(html: &str) -> bool {
-    let is_class =
-        |(at, _): (usize, _)| html[..at].rsplit_once('"').is_some_and(|(tag, _)| tag.ends_with("class="));
-    html.match_indices("cards").any(is_class)
-}
-
 fn has_notices(config: &Config) -> bool {
     config.frame.announcement.is_some() || config.frame.versions.is_some()
 }

@@ -11,7 +11,7 @@ use crate::render::html::bidi;
 use crate::site::{NavEntry, Page, PageIndex, PageKind, relative_url};
 
 /// An entry of the template variable `children`.
-#[derive(Debug, Serialize)]
+#[derive(Hash, Serialize)]
 pub(super) struct Child<'a> {
     title: Cow<'a, str>,
     url: String,

@@ -27,7 +27,7 @@ use super::assets::{AssetUrls, NOT_FOUND_SHEET};
 use super::body::textbook::TEXTBOOK_SHEET;
 use super::body::{Sheet, original_anchors};
 use super::html::bidi;
-use super::interactive::demo;
+use super::interactive::demo::{DemoFigure, Placement};
 use super::machine_readable::{markdown, site_files};
 use super::navigation::book::Navigation;
 use super::navigation::outline;
@@ -106,7 +106,7 @@ struct LinkTo<'a> {
 }
 
 /// A quiz question or demo mission that a track's page can offer to the reader for review.
-#[derive(Debug, Serialize)]
+#[derive(Hash, Serialize)]
 struct ReviewItem {
     /// The key under which the module's progress is saved.
     page: String,
@@ -138,11 +138,16 @@ impl RenderContext<'_> {
         ));
         parts.add(page.document.as_ref().map_or([0; 32], |document| document.key));
         parts.add_value(&page.document.as_ref().map(|document| document.generated_texts()));
-        parts.add(self.navigation.beside(&page.folder)).add(format!("{:?}", self.children(page)));
+        parts.add(self.navigation.beside(&page.folder)).add_value(&self.children(page));
         parts.add(site.last_updated(page).unwrap_or_default());
         parts.add([site.visibility(page) as u8, u8::from(site.is_noindex(page))]);
         parts.add(self.written_listing(page).unwrap_or_default()).add(self.appendix(index));
-        parts.add(format!("{:?}{}{}", self.offers(page), self.has_modules, site.has_own_progress_key));
+        parts.add_value(&(
+            self.outlines(page),
+            self.offers(page),
+            self.has_modules,
+            site.has_own_progress_key,
+        ));
 
         let near = std::iter::once(Some(index)).chain(site.neighbours(index));
         let translations = site.homes.keys().map(|home| site.translation(page, home));
@@ -173,7 +178,7 @@ impl RenderContext<'_> {
         let mut context = self.any(&page.url, &page.root(), self.site.language(page));
         let body = self.body(index, key);
         context.insert_value("page", Value::from(self.page_values(page, card, &body)));
-        let has_cards = self.config.frame.layout == PageLayout::Reference && frame::has_cards(&body);
+        let has_cards = page.document.as_ref().is_some_and(|document| document.has_cards);
         let home_parts = frame::HomeParts { has_hero: frame::is_home(self.config, page), has_cards };
         self.insert_frame(&mut context, page, index, home_parts);
         context.insert("early_module", &opening_demo(page).and_then(|demo| self.module_url(&page.url, demo)));
@@ -261,7 +266,8 @@ impl RenderContext<'_> {
         context.insert("layout_style", &sheet.map(|sheet| relative_url(url, sheet)));
         let mut fence = DemoFence::of(demo.id());
         fence.settings.scenario = scenario.map(str::to_owned);
-        let make = || demo::figure(&fence, demo, demo.id());
+        let make =
+            || DemoFigure::new(&fence, demo, demo.id()).map_or_default(|it| it.html(&Placement::default()));
         let figure = self.cache.block(&["demo alone", &demo.key(), scenario.unwrap_or_default()], make);
         context.insert_value("figure", Value::safe_string(&figure));
         context
@@ -381,13 +387,12 @@ impl RenderContext<'_> {
         if document.is_none_or(|document| document.lists_pages) || lists_children {
             html += &self.listing(page);
         }
-        self.edition_banner(page) + &html + self.appendix(index)
+        self.edition_banner(page) + &html + self.appendix(index) + &self.outline_elements(page)
     }
 
     /// Returns the HTML after a page's text. It depends on so many other pages that the page's key hashes it whole.
     fn appendix(&self, index: PageIndex) -> &str {
-        let page = &self.site.pages[index];
-        self.appendices[index].get_or_init(|| self.hidden_parts(page) + &self.outlines(page))
+        self.appendices[index].get_or_init(|| self.hidden_parts(&self.site.pages[index]))
     }
 
     /// The banner is part of the text, so that every theme shows it.

@@ -12,8 +12,8 @@ use crate::site::{Page, Site};
 /// Maps the fingerprint of each question or task to its position, or to `#ID`.
 type Items<'a> = BTreeMap<&'a str, String>;
 
-#[derive(Default, Serialize)]
-struct Outline<'a> {
+#[derive(Default, Hash, Serialize)]
+pub(super) struct Outline<'a> {
     /// The page's key.
     page: &'a str,
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
@@ -86,9 +86,17 @@ pub(in crate::render) fn aliases_attribute(site: &Site, page: &Page) -> String {
 }
 
 impl RenderContext<'_> {
-    /// Renders a hidden element for `shown`, for its modules if it is a track, and for the pages that their content
-    /// came from. A page with neither items nor aliases needs none.
-    pub(super) fn outlines(&self, shown: &Page) -> String {
+    /// Renders a hidden element for each of a page's [outlines](Self::outlines).
+    pub(super) fn outline_elements(&self, shown: &Page) -> String {
+        self.outlines(shown)
+            .values()
+            .map(|outline| format!("<div hidden{}></div>\n", outline.attribute()))
+            .collect()
+    }
+
+    /// Returns the outlines of `shown`, of its modules if it is a track, and of the pages that their content came from, by
+    /// key. A page with neither items nor aliases needs none.
+    pub(super) fn outlines<'a>(&'a self, shown: &'a Page) -> BTreeMap<&'a str, Outline<'a>> {
         let site = self.site;
         let mut outlines = BTreeMap::new();
         for page in std::iter::once(shown).chain(self.modules(shown).map(|(module, _)| module)) {
@@ -105,6 +113,6 @@ impl RenderContext<'_> {
                 outlines.insert(outline.page, outline);
             }
         }
-        outlines.values().map(|outline| format!("<div hidden{}></div>\n", outline.attribute())).collect()
+        outlines
     }
 }

@@ -36,15 +36,14 @@ impl RenderContext<'_> {
         let parts = self.parts(printable);
         let entries = parallel::map(chapters, |chapter| {
             let part = parts.get(chapter.page.url.as_str()).copied().flatten();
-            (chapter.summary(), self.chapter(chapter, part, &html(chapter)))
+            (chapter.entry(), self.chapter(chapter, part, &html(chapter)))
         });
-        let (summaries, values): (Vec<_>, Vec<_>) = entries.into_iter().unzip();
+        let (contents, values): (Vec<_>, Vec<_>) = entries.into_iter().unzip();
 
         let home_parts = frame::HomeParts {
             has_hero: chapters.iter().any(|chapter| frame::is_home(self.config, chapter.page)),
-            has_cards: summaries.iter().any(|summary| summary.has_cards),
+            has_cards: chapters.iter().any(|chapter| chapter.document.has_cards),
         };
-        let contents = Vec::from_iter(summaries.into_iter().map(|summary| summary.outline));
 
         let mut context = self.cover(printable, &contents, home_parts);
         context.insert_value("chapters", Value::from(values));

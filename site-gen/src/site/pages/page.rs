@@ -39,7 +39,7 @@ pub struct Page {
 }
 
 /// The kind of a page, for use in templates.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, serde::Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum PageKind {
     /// A lesson: `module-….md`.
