@@ -50,6 +50,7 @@ pub(crate) fn outside_content(
 pub(crate) fn in_pages(site: &Site, rendered: &dyn Destination, config_file: &str) -> Vec<Diagnostic> {
     let mut pages = rendered.larger_than(LIMIT);
     pages.retain(|(url, _)| url.ends_with(".html") && !site.files.contains_key(url));
+    pages.sort_unstable();
     let notes = pages.into_iter().map(|(url, size)| {
         let hint = match site.folders.keys().any(|folder| Site::printable_url(folder) == url) {
             true => "set `one_page = false` in `site.toml`, or delete the file before you upload the site",

@@ -42,7 +42,7 @@ pub(crate) fn as_markdown(text: &str) -> String {
             '&' | '<' => !after.starts_with(' '),
             // These would close a heading.
             '#' => before.ends_with(' ') && after.trim_start_matches('#').is_empty(),
-            other => r"\`*[]$~^{}|".contains(other),
+            other => matches!(other, '\\' | '`' | '*' | '[' | ']' | '$' | '~' | '^' | '{' | '}' | '|'),
         };
         markdown.extend(is_markup.then_some('\\'));
         markdown.push(if character.is_control() { ' ' } else { character });

@@ -232,9 +232,12 @@ impl Site {
     #[must_use]
     pub fn translation(&self, page: &Page, home: &str) -> Option<PageIndex> {
         // Swap the language's folder at the start of the page's place: `de/guide/setup` becomes `fr/guide/setup`.
-        let below = |folder: &str| if folder.is_empty() { String::new() } else { format!("{folder}/") };
-        let rest = page.place.strip_prefix(&below(self.home(&page.folder)))?;
-        self.page_data.by_place.get(&format!("{}{rest}", below(home))).copied()
+        let rest = match self.home(&page.folder) {
+            "" => &page.place,
+            own => page.place.strip_prefix(own)?.strip_prefix('/')?,
+        };
+        let by_place = &self.page_data.by_place;
+        if home.is_empty() { by_place.get(rest) } else { by_place.get(&[home, rest].join("/")) }.copied()
     }
 
     /// Returns the same page in the default language, or `None` if there is none or the site has only one language.

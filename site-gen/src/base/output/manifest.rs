@@ -27,6 +27,13 @@ pub(super) fn stamp(path: &Path) -> io::Result<Stamp> {
     Ok((meta.len(), meta.modified()?))
 }
 
+/// Like [`stamp`], but avoids resolving the whole path.
+pub(super) fn stamp_of_entry(entry: &fs::DirEntry) -> io::Result<Stamp> {
+    // A listing on Windows misses a change that was made through another hard link.
+    let meta = if cfg!(windows) { fs::symlink_metadata(entry.path()) } else { entry.metadata() }?;
+    Ok((meta.len(), meta.modified()?))
+}
+
 impl Manifest {
     /// The number of files.
     pub(crate) fn len(&self) -> usize {

@@ -1,17 +1,17 @@
 //! A site that is built in memory, for `serve` and the library.
 
-use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use bytes::Bytes;
+use foldhash::HashMap;
 
 use super::{BuildSettings, Destination, Manifest, Output, Spare, Staged};
 use crate::base::caching::hash::Key;
 use crate::base::execution::parallel;
 use crate::{Diagnostic, Error};
 
-type Files = BTreeMap<String, (Key, Bytes)>;
+type Files = HashMap<String, (Key, Bytes)>;
 
 /// An in-memory build destination that holds the files of the current and previous builds.
 #[derive(Debug, Default)]

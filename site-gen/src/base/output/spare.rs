@@ -7,8 +7,10 @@ use std::fs;
 use std::io;
 use std::path::Path;
 
+use foldhash::HashMap;
+
 use super::held::Held;
-use super::manifest::{Manifest, stamp};
+use super::manifest::{Manifest, Stamp, stamp_of_entry};
 use super::place::Place;
 use crate::base::caching::hash::Key;
 
@@ -36,38 +38,39 @@ impl Spare {
     /// Removes everything from the folder except the files that are unmodified and that `is_wanted` accepts. Returns
     /// `None` if the folder can't be used to stage a site for `place`.
     pub(super) fn prune(self, place: &Place, is_wanted: impl Fn(&str, Key) -> bool) -> Option<Self> {
-        let Self { folder, files: mut wanted } = self;
+        let Self { folder, mut files } = self;
         if !folder.is_in(&place.parent) {
             return None;
         }
-        wanted.0.retain(|name, (key, _)| is_wanted(name, *key));
-        let mut files = Manifest::default();
-        prune_folder(folder.path(), "", &mut wanted, &mut files).ok()?;
+        let wanted = files.0.iter().filter(|(name, (key, _))| is_wanted(name, *key));
+        let mut unverified = HashMap::from_iter(wanted.map(|(name, (_, stamp))| (name.clone(), *stamp)));
+        prune_folder(folder.path(), "", &mut unverified).ok()?;
+        files.0.retain(|name, (key, _)| !unverified.contains_key(name) && is_wanted(name, *key));
         Some(Self { folder, files })
     }
 }
 
-/// Moves each file that is intact on disk from `wanted` to `kept`, and deletes all other entries of `folder`. `prefix`
-/// is the folder's path within the site. Returns whether anything is left in the folder.
-fn prune_folder(folder: &Path, prefix: &str, wanted: &mut Manifest, kept: &mut Manifest) -> io::Result<bool> {
-    let count = kept.len();
+/// Keeps the intact files of `folder` and removes their names from `unverified`. Deletes all other entries. `prefix` is
+/// the folder's path within the site. Returns whether anything is left in the folder.
+fn prune_folder(folder: &Path, prefix: &str, unverified: &mut HashMap<String, Stamp>) -> io::Result<bool> {
+    let count = unverified.len();
     // List the folder first, because some file systems skip entries if others are deleted during a listing.
     for entry in fs::read_dir(folder)?.collect::<io::Result<Vec<_>>>()? {
-        let (path, kind) = (entry.path(), entry.file_type()?);
+        let kind = entry.file_type()?;
         let name = [prefix, &entry.file_name().to_string_lossy()].concat();
         if kind.is_dir() {
-            if !prune_folder(&path, &(name + "/"), wanted, kept)? {
-                fs::remove_dir(&path)?;
+            if !prune_folder(&entry.path(), &(name + "/"), unverified)? {
+                fs::remove_dir(entry.path())?;
             }
-        } else if let Some((key, known)) = wanted.0.remove(&name)
+        } else if let Some(known) = unverified.get(&name)
             && kind.is_file()
-            && stamp(&path)? == known
+            && stamp_of_entry(&entry)? == *known
         {
-            kept.0.insert(name, (key, known));
+            unverified.remove(&name);
         } else {
             // Windows treats a symbolic link to a folder as a folder.
-            fs::remove_file(&path).or_else(|_| fs::remove_dir(&path))?;
+            fs::remove_file(entry.path()).or_else(|_| fs::remove_dir(entry.path()))?;
         }
     }
-    Ok(kept.len() > count)
+    Ok(unverified.len() < count)
 }

@@ -73,10 +73,9 @@ pub(crate) fn add(site: &Site, config: &Config, destination: &dyn Destination) {
     let searchable = || copies.iter().filter(|copy| copy.is_searchable);
     for copy in searchable() {
         let (title, description) = (as_markdown(copy.title), as_markdown(&copy.document.description));
-        let key = copy.key();
         let colon = if description.is_empty() { "" } else { ": " };
         list.push_str(&format!("- [{title}]({}){colon}{description}\n", copy.public_url));
-        all.add(key);
+        all.add(copy.key);
     }
 
     let key = all.add(&list).key();
@@ -87,8 +86,8 @@ pub(crate) fn add(site: &Site, config: &Config, destination: &dyn Destination) {
     }
 
     parallel::map(copies.iter().filter(|copy| config.markdown_copies && is_free(&copy.url)), |copy| {
-        if !destination.reuse(&copy.url, copy.key()) {
-            destination.put(&copy.url, copy.key(), copy.text().into());
+        if !destination.reuse(&copy.url, copy.key) {
+            destination.put(&copy.url, copy.key, copy.text().into());
         }
     });
 
@@ -108,6 +107,8 @@ struct PageCopy<'a> {
     public_url: String,
     /// The edits to apply to the page's source.
     edits: Vec<Edit>,
+    /// A hash of all inputs of the copy's text.
+    key: Key,
 }
 
 impl<'a> PageCopy<'a> {
@@ -120,7 +121,9 @@ impl<'a> PageCopy<'a> {
         edits.extend(document.fences.iter().filter(|fence| !fence.span.is_empty()).filter_map(|fence| {
             Some((fence.span.clone(), exercise_text(site, config, page, fence.exercise.as_ref()?, &url)))
         }));
+        let Document { key, title, title_id, .. } = document;
         Some(Self {
+            key: Parts::default().add_value(&(key, title, title_id, &edits)).key(),
             title: &page.title,
             document,
             edits,
@@ -128,12 +131,6 @@ impl<'a> PageCopy<'a> {
             is_searchable: site.is_searchable(page),
             public_url,
         })
-    }
-
-    /// Hashes all inputs of the copy's text.
-    fn key(&self) -> Key {
-        let Document { key, title, title_id, .. } = self.document;
-        Parts::default().add(key).add(title).add(title_id).add(format!("{:?}", self.edits)).key()
     }
 
     /// The page's source without its hidden parts, and with links rewritten so that they still reach their targets.

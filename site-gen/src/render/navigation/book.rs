@@ -76,10 +76,15 @@ impl Navigation {
     #[must_use]
     pub(crate) fn new(site: &Site, config: &Config, words: &Tables, playgrounds: &[Playground<'_>]) -> Self {
         let has_tree = config.frame.has_tree();
+        // A page is listed in the navigation of many folders.
+        let links = &parallel::map(site.pages.iter().filter(|_| !has_tree), |page| Link {
+            attributes: progress_attributes(site, page),
+            title: title(page),
+        });
         let folders = parallel::map(site.folders.iter().filter(|_| !has_tree), |(path, folder)| {
             let chunks = (0..folder.children.len().max(1)).step_by(RANGE_MAX).map(|own| {
                 let mut writer =
-                    Writer { site, frame: &config.frame, words, folder: path, own, parts: Vec::new() };
+                    Writer { site, frame: &config.frame, words, links, folder: path, own, parts: Vec::new() };
                 writer.html("<ul>");
                 let home = site.home(path);
                 writer.entry(site.folders.get(home).map_or(0, |root| root.index), home);
@@ -279,10 +284,18 @@ fn listed(site: &Site, from: &Page) -> String {
     html + &"</li></ul>".repeat(open_depth.map_or(0, |depth| depth + 1)) + "</li></ul>"
 }
 
+/// The HTML of a page's entry that is the same in every folder.
+struct Link {
+    attributes: String,
+    title: String,
+}
+
 struct Writer<'a> {
     site: &'a Site,
     frame: &'a Frame,
     words: &'a Tables,
+    /// The link to each page.
+    links: &'a [Link],
     /// The folder whose navigation is being written.
     folder: &'a str,
     /// The index, among the folder's pages, of the first page in the chunk being written.
@@ -306,7 +319,8 @@ impl Writer<'_> {
 
         self.html("<li><a");
         self.parts.push(Part::Entry(index));
-        self.html(&format!("{}{class}>{}</a>", progress_attributes(self.site, page), title(page)));
+        let Link { attributes, title } = &self.links[index];
+        self.html(&[attributes, class, ">", title, "</a>"].concat());
         if let Some(children) = children.filter(|_| is_open) {
             self.html("<ul>");
             self.children(index, folder, &children.children);

@@ -35,7 +35,7 @@ pub(crate) struct PageData {
     /// A map from each Markdown source path to its page. If a folder has several index files, all map to the one page.
     pub(super) by_source: BTreeMap<SourcePath, PageIndex>,
     /// Pages by their path without the extension. Translations share this path, apart from the language folder.
-    pub(super) by_place: BTreeMap<String, PageIndex>,
+    pub(super) by_place: foldhash::HashMap<String, PageIndex>,
     /// The untitled pages whose first heading names a section, such as "Contents", and so must not become their title.
     pub(super) opening_with_section: foldhash::HashSet<SourcePath>,
     /// Whether a folder's group in the sidebar starts expanded, if a Docusaurus `_category_` file decides that.
