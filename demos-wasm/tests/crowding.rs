@@ -180,7 +180,7 @@ fn texts(svg: &str) -> Vec<(&str, Rect, bool)> {
 fn the_labels_of_moving_messages_cover_no_text_or_server() {
     for (demo, actions, expected) in [
         ("raft-election", "hurry:4,play:6000,isolate:4,request:4:", &["lost"][..]),
-        ("raft-log", "trouble:1:4:0,crash:2,crash:5,request:65:,play:1500", &["slow", "×2", "lost"]),
+        ("raft-log", "trouble:1:4:0,crash:2,crash:5,request:65:,play:1500", &["slow", "2×", "lost"]),
     ] {
         let mut trial = played(demo, "", actions);
         let mut missing = expected.to_vec();

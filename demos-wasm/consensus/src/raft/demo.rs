@@ -440,6 +440,12 @@ impl<S: Subject> Demo for RaftDemo<S> {
         Some(S::FREE_PLAY)
     }
 
+    /// Keeps the clients of a lesson about writes. Only those lessons set `remember-leader`.
+    fn free_play_options(values: &Values) -> &'static [&'static str] {
+        const CLIENTS: &[&str] = &[options::CLIENTS.name, options::REMEMBER_LEADER.name];
+        if options::read(values, options::REMEMBER_LEADER) { CLIENTS } else { &[] }
+    }
+
     fn manual_scenario(settings: &Settings) -> Option<&'static ScenarioOf<Raft>> {
         let start = settings.options.iter().rfind(|(name, _)| name == options::START.name);
         let is_figure_7 =

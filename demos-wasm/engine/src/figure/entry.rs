@@ -76,6 +76,11 @@ pub trait Figure: Sync {
     fn free_play_options(&self, _values: &Values) -> &'static [&'static str] {
         &[]
     }
+    /// Whether a rule matters with these values; see [`Demo::depends_on_rule`].
+    #[doc(hidden)]
+    fn depends_on_rule(&self, _values: &Values, _rule: &str) -> bool {
+        true
+    }
     /// The ID of the scenario with manual elections; see [`Demo::manual_scenario`].
     #[doc(hidden)]
     fn manual_scenario(&self) -> Option<&'static str> {
@@ -274,6 +279,10 @@ impl<D: Demo> Figure for Entry<D> {
 
     fn free_play_options(&self, values: &Values) -> &'static [&'static str] {
         D::free_play_options(values)
+    }
+
+    fn depends_on_rule(&self, values: &Values, rule: &str) -> bool {
+        D::depends_on_rule(values, rule)
     }
 
     fn manual_scenario(&self) -> Option<&'static str> {

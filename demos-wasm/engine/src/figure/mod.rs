@@ -238,6 +238,11 @@ pub trait Demo: Sized + Clone + 'static {
     fn free_play_options(_values: &Values) -> &'static [&'static str] {
         &[]
     }
+    /// Whether turning a rule off can change a run with these values. If not, the player doesn't point the rule out.
+    #[doc(hidden)]
+    fn depends_on_rule(_values: &Values, _rule: &str) -> bool {
+        true
+    }
     /// The unlisted scenario that `elections = "manual"` selects. Its ID must not depend on the settings.
     #[doc(hidden)]
     fn manual_scenario(_settings: &Settings) -> Option<&'static Scenario<Self::Process, Self::GhostState>> {

@@ -11,9 +11,9 @@ use crate::settings::{OptionLabel, OptionSpec, Settings, SettingsError, Values};
 use crate::sim::NodeId;
 
 macro_rules! forward {
-    ($(fn $name:ident($($argument:ident: $type:ty)?) -> $result:ty;)*) => {$(
-        fn $name(&self $(, $argument: $type)?) -> $result {
-            (**self).$name($($argument)?)
+    ($(fn $name:ident($($argument:ident: $type:ty),*) -> $result:ty;)*) => {$(
+        fn $name(&self $(, $argument: $type)*) -> $result {
+            (**self).$name($($argument),*)
         }
     )*};
 }
@@ -40,6 +40,7 @@ impl Figure for &dyn Figure {
         fn scenarios() -> Vec<ScenarioInfo>;
         fn free_play() -> Option<&'static str>;
         fn free_play_options(values: &Values) -> &'static [&'static str];
+        fn depends_on_rule(values: &Values, rule: &str) -> bool;
         fn manual_scenario() -> Option<&'static str>;
         fn missions() -> Vec<MissionInfo>;
         fn validate(settings: &Settings) -> Result<(), SettingsError>;

@@ -175,6 +175,10 @@ impl Demo for Crdt {
         Some(Options::read(values).decisive_option())
     }
 
+    fn depends_on_rule(values: &Values, rule: &str) -> bool {
+        Options::read(values).depends_on(rule)
+    }
+
     fn world(&self) -> World<Replica> {
         World::new(NodeId::all(self.config.replicas).map(|id| Replica::new(id, self.config.clone())))
     }

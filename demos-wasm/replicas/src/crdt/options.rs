@@ -75,22 +75,32 @@ impl Options {
         }
     }
 
+    /// Each rule's option, its value, and what turning it off does.
+    fn switches(self) -> [(&'static str, bool, DisabledRule); 9] {
+        [
+            (Self::max.name, self.max, DisabledRule::SumForMax),
+            (Self::own_entries.name, self.own_entries, DisabledRule::OneEntry),
+            (Self::tombstones.name, self.tombstones, DisabledRule::NoTombstones),
+            (Self::tags.name, self.tags, DisabledRule::NoTags),
+            (Self::context.name, self.context, DisabledRule::NoContext),
+            (Self::tie_break.name, self.tie_break, DisabledRule::TiesByArrival),
+            (Self::causal_stamps.name, self.causal_stamps, DisabledRule::ClockAlone),
+            (Self::once.name, self.once, DisabledRule::NoDeduplication),
+            (Self::causal_order.name, self.causal_order, DisabledRule::NoCausalOrder),
+        ]
+    }
+
+    /// Whether the rule with this option applies to the selected data type and replication mode.
+    pub(super) fn depends_on(self, option: &str) -> bool {
+        self.switches()
+            .iter()
+            .any(|(name, _, rule)| *name == option && rule.concerns(self.kind, self.replication))
+    }
+
     /// Returns the rules for the selected data type, with each rule disabled if its option is off.
     pub(super) fn rules(self) -> Rules {
-        let switches = [
-            (self.max, DisabledRule::SumForMax),
-            (self.own_entries, DisabledRule::OneEntry),
-            (self.tombstones, DisabledRule::NoTombstones),
-            (self.tags, DisabledRule::NoTags),
-            (self.context, DisabledRule::NoContext),
-            (self.tie_break, DisabledRule::TiesByArrival),
-            (self.causal_stamps, DisabledRule::ClockAlone),
-            (self.once, DisabledRule::NoDeduplication),
-            (self.causal_order, DisabledRule::NoCausalOrder),
-        ];
-
         let mut rules = Rules::of(self.kind);
-        for (is_on, rule) in switches {
+        for (_, is_on, rule) in self.switches() {
             if !is_on {
                 rules = rules.without(rule);
             }

@@ -141,7 +141,14 @@ fn client_beat(
             Outcome::Unknown if operation.kind == Kind::Read => format!("{id} gives up on the read"),
             Outcome::Unknown => format!("{id} gives up, unsure whether {label} took effect"),
         };
-        return Some(Beat::outcome(text).topic(topic.encode()));
+        // The episode may have said that the first attempt was discarded.
+        let is_retried = *outcome == Outcome::Done && !is_first_attempt(before);
+        let beat = Beat::outcome(&text).topic(topic.encode());
+        return Some(if is_retried {
+            beat.shown_as(text.replacen("gets OK", "gets OK on a retry", 1))
+        } else {
+            beat
+        });
     }
 
     // Any other step has a beat only if the client sent its request: on a timeout, a redirect, or the reader's command.
@@ -203,12 +210,15 @@ fn last_missing_voter(world: &World<Member>, client: &Client) -> Option<NodeId> 
     if is_only_one && completes_quorum { Some(voter) } else { None }
 }
 
+/// Whether a client has sent its pending request only once.
+fn is_first_attempt(client: &Client) -> bool {
+    client.requests.may_retry(2)
+}
+
 /// Lists the servers that acknowledged a retried write, if the leader needed every one of them. The retries leave no
 /// room in the episode for the beat of the commit.
 fn bare_majority(world: &World<Member>, leader: NodeId, client: &Client) -> Option<String> {
-    // `may_retry(n)` is true while the request has been sent fewer than `n` times.
-    let is_first_attempt = client.requests.may_retry(2);
-    if is_first_attempt {
+    if is_first_attempt(client) {
         return None;
     }
 
@@ -401,7 +411,9 @@ fn victory_beat(world: &World<Member>, winner: &Server, votes: Servers) -> Beat 
 
     let all_voters = winner.configuration.all_voters();
     let vote_count = votes.and(all_voters).count();
-    Beat::new(format!("{} wins {vote_count} of {} votes{which}", winner.id, all_voters.count())).notable()
+    let (id, votes) = (winner.id, format!("{vote_count} of {} votes{which}", all_voters.count()));
+    // More votes may follow, and the picture counts them.
+    Beat::new(format!("{id} wins {votes}")).notable().shown_as(format!("{id} wins once it has {votes}"))
 }
 
 /// The beat of a server whose election timer expires: it campaigns, tries again, or waits for a lease to end.

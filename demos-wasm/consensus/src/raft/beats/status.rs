@@ -459,8 +459,14 @@ impl<'a> Cluster<'a> {
     fn leadership(&self, leader: &Server) -> Option<Beat> {
         let start = self.log.episode()?.start();
         // `events` runs from the latest to the earliest.
-        let mut episode_events = self.events().take_while(|logged| logged.step >= start);
-        let is_newly_elected = episode_events.any(|logged| matches!(logged.event, Event::Elected(..)));
+        let (mut is_newly_elected, mut deposed) = (false, None);
+        for logged in self.events().take_while(|logged| logged.step >= start) {
+            match logged.event {
+                Event::SteppedDown if !is_newly_elected => deposed = self.server(logged.node),
+                Event::Elected(..) => is_newly_elected = true,
+                _ => {}
+            }
+        }
 
         let is_voting_follower = |server: &Server| {
             matches!(server.role, Role::Follower { .. }) && leader.configuration.all_voters().has(server.id)
@@ -472,7 +478,14 @@ impl<'a> Cluster<'a> {
 
         let state =
             if is_newly_elected { format!("leads term {}", leader.term()) } else { "still leads".to_owned() };
-        Some(Beat::outcome(format!("{} {state}{}", leader.id, self.follower_summary(leader))))
+        let outcome = Beat::outcome(format!("{} {state}{}", leader.id, self.follower_summary(leader)));
+        // The election has filled the episode, so a leader that steps down after it gets no beat of its own.
+        Some(match deposed.filter(|old| is_newly_elected && old.term() == leader.term()) {
+            Some(old) => {
+                outcome.shown_as(format!("{} {state}; {} sees that term and steps down", leader.id, old.id))
+            }
+            None => outcome,
+        })
     }
 
     /// Ends a sentence about a leader with the reason why a log still differs from its own, or else with its reach.

@@ -41,6 +41,11 @@ fn name(entry: &Entry) -> String {
     client(entry).map_or_else(|| label(entry), |client| format!("{client}’s {}", label(entry)))
 }
 
+/// Whether a later leader has stored the same request of a client again.
+fn is_retry_of(entry: &Entry, first: &Entry) -> bool {
+    client(entry).is_some() && entry.payload == first.payload && entry.term > first.term
+}
+
 pub(super) fn draw(
     drawing: &mut Drawing,
     cluster: &Cluster<'_>,
@@ -69,9 +74,12 @@ pub(super) fn draw(
     let deletions = || story.repair.deletions.iter().filter(|deletion| deletion.index == index);
     let deleters = set(deletions().map(|deletion| deletion.server));
     if let Some(deletion) = deletions().next() {
+        let mut entries = cluster.servers().flat_map(|server| server.log().entries());
+        let is_retried = entries.any(|entry| is_retry_of(entry, &deletion.entry));
+        let verdict = if is_retried { "first try overwritten" } else { "overwritten" };
         let lines = vec![
             Token::text(name(&deletion.entry)).bold().color(tokens::entry_color(cluster, &deletion.entry)),
-            Token::text("overwritten").bold().color(Color::Red),
+            Token::text(verdict).bold().color(Color::Red),
         ];
         beside(drawing, deleters, lines);
         drawing.color_words("overwritten", Color::Red);
@@ -87,7 +95,12 @@ pub(super) fn draw(
         let is_committed = cluster.is_committed(index, entry);
 
         let mut lines = if is_committed && !deleters.is_empty() {
-            vec![Token::text(name(entry)).bold().color(color), Token::text("kept").bold().color(Color::Green)]
+            let is_retry = deletions().any(|deletion| is_retry_of(entry, &deletion.entry));
+            let verdict = if is_retry { "retry kept" } else { "kept" };
+            vec![
+                Token::text(name(entry)).bold().color(color),
+                Token::text(verdict).bold().color(Color::Green),
+            ]
         } else {
             count(drawing, cluster, holders, is_committed, color)
         };

@@ -308,3 +308,13 @@ fn the_home_page_keeps_its_letters_when_the_leader_crashes() {
     assert!(home.region("story").as_str().contains("the data survived"));
     assert_eq!(words(&showcase("seed=7;showcase=true")), 0);
 }
+
+#[test]
+fn free_play_keeps_the_clients_of_a_lesson_about_writes() {
+    for (scenario, has_ben) in [("two-clients", true), ("commit", false), ("conflict", false)] {
+        let settings = parse_settings(&format!("scenario={scenario}"));
+        let mut player = Player::new(registered("raft-log"), "f", settings, None).unwrap();
+        player.handle("free-play", "");
+        assert_eq!(player.region("picture").as_str().contains("request:66:"), has_ben, "{scenario}");
+    }
+}

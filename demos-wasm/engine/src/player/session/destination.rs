@@ -188,7 +188,7 @@ impl Session {
         let had_actions = has_actions(&self.run);
         let mut arrival = self.restart_free_play(settings)?;
         if had_actions {
-            arrival.notice = "The new value restarted the run. Undo brings your run back.".to_owned();
+            arrival.notice = "The new setting restarted the run. Undo brings your run back.".to_owned();
         }
         Ok(arrival)
     }

@@ -104,8 +104,11 @@ fn write_items(view: &View<'_>, menu: Menu, is_full_menu: bool, html: &mut Html)
 pub(super) fn message_buttons(view: &View<'_>, html: &mut Html, is_wanted: &dyn Fn(NodeId, NodeId) -> bool) {
     let mut messages = selectable_messages(view.run);
     messages.retain(|message| is_wanted(message.from, message.to));
-    // `false` sorts first, so periodic traffic comes last, and is the first to be omitted.
-    let messages = crate::order::in_order(messages, |message| !message.is_worth_stopping_for);
+    // Periodic traffic comes last, and is the first to be omitted. Its newest messages have the latest state, so they lead it.
+    let rank = |message: &SelectableMessage| {
+        if message.is_worth_stopping_for { 0 } else { usize::MAX - message.id.index() }
+    };
+    let messages = crate::order::in_order(messages, rank);
     for message in messages.iter().take(MESSAGES_MAX) {
         button(html, Action::PickMessage(message.id), &message_label(view, message));
     }

@@ -52,8 +52,10 @@ fn is_stated(view: &View<'_>, rule: &str) -> bool {
 /// Names the rules that are off, so that the run isn't mistaken for one of the correct protocol.
 fn disabled_rules(view: &View<'_>, html: &mut Html) {
     let mut labels = Vec::new();
+    let values = view.run.values();
     for spec in view.figure.options() {
-        if spec.is_rule() && !view.run.values().is_on(spec.name) && !is_stated(view, spec.name) {
+        let is_off = spec.is_rule() && !values.is_on(spec.name);
+        if is_off && view.figure.depends_on_rule(values, spec.name) && !is_stated(view, spec.name) {
             labels.push(format!("“{}”", view.label(spec.name)));
         }
     }

@@ -130,6 +130,7 @@ impl Cards {
 struct Parcel {
     id: MessageId,
     source: Source,
+    receiver: NodeId,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -159,7 +160,12 @@ impl History {
 
     /// The card that a message carries, if the message had news when it was sent.
     pub(crate) fn source_of(&self, message: MessageId) -> Option<Source> {
-        self.parcels.iter().find(|parcel| parcel.id == message).map(|parcel| parcel.source)
+        self.route_of(message).map(|(source, _)| source)
+    }
+
+    /// The card that a message with news carries, and its receiver.
+    pub(crate) fn route_of(&self, message: MessageId) -> Option<(Source, NodeId)> {
+        self.parcels.iter().find(|parcel| parcel.id == message).map(|parcel| (parcel.source, parcel.receiver))
     }
 
     /// Records one action. `world` is the state after it, and `is_duplicate` says that it delivered a message again.
@@ -200,7 +206,11 @@ impl History {
                 _ if has_news(world, envelope) => Some(self.note_sending(envelope)),
                 _ => None,
             };
-            self.parcels.extend(source.map(|source| Parcel { id: envelope.id, source }));
+            self.parcels.extend(source.map(|source| Parcel {
+                id: envelope.id,
+                source,
+                receiver: envelope.to,
+            }));
         }
         if self.parcels.len() > 2 * PARCELS_MAX {
             let oldest_kept = self.parcels[self.parcels.len() - PARCELS_MAX].id;

@@ -70,10 +70,13 @@ pub(super) fn button(moment: &View<'_>, id: NodeId, token: Token) -> Token {
         0 => (i64::from(FAST_SKEW), "Add time to"),
         correction => (correction, "Correct"),
     };
+    // In a narrow picture, an outline of a finger's size would cross the device.
+    let class = moment.drawing().pick("request outlined", "selectable");
     let mut button = Html::new();
     put!(
         button,
-        "<button type=\"button\" class=\"request outlined\" aria-disabled=\"false\" data-do=\"skew:{}:{}\" aria-label=\"{} {}’s clock\"></button>",
+        "<button type=\"button\" class=\"{}\" aria-disabled=\"false\" data-do=\"skew:{}:{}\" aria-label=\"{} {}’s clock\"></button>",
+        class,
         id.number(),
         skew,
         action,

@@ -122,6 +122,7 @@ impl<'a> Picture<'a> {
             Some(Verdict { reason: reason.to_owned(), outcome, color, winners })
         };
         let color = if self.renderer.has_stacks() { Color::nth(slot) } else { Color::Gray };
+        let larger = |one: &u32, other: &u32| format!("{} > {}", one.max(other), one.min(other));
 
         match (entries, merged) {
             ([Entry::Stack(one, 0), Entry::Stack(other, 0)], _)
@@ -134,11 +135,13 @@ impl<'a> Picture<'a> {
             {
                 None
             }
-            (
-                [Entry::Stack(one, _), Entry::Stack(other, _)]
-                | [Entry::Stack(_, one), Entry::Stack(_, other)],
-                _,
-            ) if one != other => verdict(&format!("{} > {}", one.max(other), one.min(other)), "kept", color),
+            ([Entry::Stack(one, _), Entry::Stack(other, _)], _) if one != other => {
+                verdict(&larger(one, other), "kept", color)
+            }
+            ([Entry::Stack(_, one), Entry::Stack(_, other)], _) => {
+                let outcome = if self.renderer.is_plain { "decrements kept" } else { "unlikes kept" };
+                verdict(&larger(one, other), outcome, color)
+            }
             (_, Entry::Elements(traces)) => {
                 let is_kept = |trace: &Trace| trace.is_present;
                 let time = |entry: &Entry| match entry {

@@ -25,8 +25,13 @@ impl Picture<'_> {
             self.taken.push(lane.body);
 
             let has_controls = self.heading(id);
-            let area = if has_controls { self.buttons(id, screen, updates) } else { screen };
+            let is_cart = !self.renderer.items.is_empty();
+            let area = if has_controls && !is_cart { self.buttons(id, screen, updates) } else { screen };
             self.screen(id, area);
+            // These come last, so that the ring around a slot doesn't cover its sign.
+            if has_controls && is_cart {
+                self.slot_buttons(id, screen);
+            }
         }
         self.agreement();
     }
@@ -111,10 +116,19 @@ impl Picture<'_> {
         } else if self.layout.is_pair() && has_stamps {
             // The clock's icon separates its time from the error.
             let line = Token::row(warning.into_iter().chain([running])).gap(10).key(format!("clock {id}"));
+            let line = if has_controls { clock::button(moment, id, line) } else { line };
             self.put(line.align(Align::End), (right, row + outward * 22));
-        } else if let Some(warning) = warning {
-            let at = self.drawing.pick((SIDE_X + 28, switch_y + 31), (self.layout.right() - 2, row));
-            self.put(warning.align(Align::End), at);
+        } else {
+            // A narrow heading has no room for the time, so the clock is only a button.
+            if has_stamps && has_controls {
+                let face = Token::row([Token::icon(Icon::CLOCK).scaled(90), Token::note("±").bold()]).gap(1);
+                let button = clock::button(moment, id, face.color(self.drawing.color_of(id)));
+                self.put(button.align(Align::End), (right - TARGET - 2, row));
+            }
+            if let Some(warning) = warning {
+                let at = self.drawing.pick((SIDE_X + 28, switch_y + 31), (self.layout.right() - 2, row));
+                self.put(warning.align(Align::End), at);
+            }
         }
         if has_stamps {
             self.drawing
@@ -137,11 +151,6 @@ impl Picture<'_> {
     /// Puts a device's buttons on its screen, and returns the area that is left for its state.
     fn buttons(&mut self, id: NodeId, screen: Rect, updates: &[Update]) -> Rect {
         let renderer = self.renderer;
-        if !renderer.items.is_empty() {
-            self.slot_buttons(id, screen);
-            return screen;
-        }
-
         let mut shown =
             Vec::from_iter(updates.iter().copied().filter(|update| !matches!(update, Update::Remove(_))));
         if renderer.kind().is_register() {

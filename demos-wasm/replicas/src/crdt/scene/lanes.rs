@@ -1,4 +1,4 @@
-//! Draws the past: each device's lane, its cards, the arrows between them, and the times when it was out of reach.
+//! Draws the past: each device's lane, its cards, and the times when it was out of reach.
 
 use super::state::{Contents, Entry, Surface, line};
 use super::window::Selection;
@@ -29,6 +29,7 @@ impl Picture<'_> {
         for (card, index) in window.visible() {
             self.caption(card, layout.card(card.replica, index));
         }
+        self.dropped_messages();
         if let Some(card) = window.cards.get(window.selection.card) {
             self.drawing.explain_selection(description::card(self.renderer, &self.window.cards, card) + ".");
         }
@@ -218,71 +219,6 @@ impl Picture<'_> {
         }
     }
 
-    /// The area that a message leaves: its card, or else the start of its lane. `None` if the card is on a later page.
-    pub(super) fn origin(&self, source: Source) -> Option<Rect> {
-        let card = self.window.cards.get(source.card);
-        match card.and_then(|card| self.window.index(card)) {
-            Some(index) => Some(self.layout.card(source.replica, index)),
-            None if card.is_some_and(|card| card.column > Some(self.window.last)) => None,
-            None if self.window.shared.is_some() => Some(self.layout.card(source.replica, 0)),
-            None => Some(self.layout.pile(source.replica)),
-        }
-    }
-
-    /// The point at which a message from a higher or a lower lane reaches a device.
-    pub(super) fn screen_entry(&self, from: NodeId, to: NodeId) -> Point {
-        let lane = self.layout.lane(to);
-        let reach = self.layout.grid.card.1 / 2 + 2;
-        Point { x: lane.end - 4, y: if from < to { lane.y - reach } else { lane.y + reach } }
-    }
-
-    /// Draws the message that led to a card. It stays between the rows of cards, and crosses a lane right after its source.
-    fn arrow(&mut self, card: &Card) {
-        let (layout, to) = (self.layout, card.replica);
-        let Some((source, origin)) = card.source().and_then(|source| Some((source, self.origin(source)?)))
-        else {
-            return;
-        };
-        let direction = if source.replica < to { 1 } else { -1 };
-        let end = match (self.window.index(card), card.column) {
-            (Some(index), _) => {
-                let area = layout.card(to, index);
-                let is_badge = !card.is_state() && !(layout.is_pair() && self.renderer.has_stacks());
-                let edge = area.center().offset(-area.width / 5, -direction * (area.height / 2 + 3));
-                if is_badge { edge.offset(area.width / 8, direction * (area.height / 2 - 14)) } else { edge }
-            }
-            (None, None) if !self.window.has_later_page() => self.screen_entry(source.replica, to),
-            _ => return,
-        };
-
-        let start = corner(origin, direction);
-        let mut line = Line::new(start, end);
-        let row_edge = layout.lane(to).y - direction * (layout.grid.card.1 / 2 + 3);
-        if source.replica.0.abs_diff(to.0) > 1 {
-            let x = origin.right() + self.drawing.pick(8, 5);
-            let neighbor = layout.lanes[if direction > 0 { to.index() - 1 } else { to.index() + 1 }].y;
-            let turn = neighbor + direction * (layout.grid.card.1 / 2 + 8);
-            line = Line::new(start, (x, start.y + direction * 12)).then((x, turn));
-            line = if end.y == row_edge || card.column.is_none() {
-                line
-            } else {
-                line.then((end.x - 8, row_edge))
-            }
-            .then(end);
-        } else if card.column.is_some() && end.y != row_edge {
-            line = Line::new(start, (end.x - 8, row_edge)).then(end);
-        }
-        self.drawing.line(line.rounded().color(self.drawing.color_of(source.replica)).arrow());
-
-        if card.column.is_none() {
-            self.drawing.describe(description::card(self.renderer, &self.window.cards, card));
-        } else if card.is_duplicate && layout.is_pair() {
-            let label = Token::note("duplicate").bold().color(self.drawing.color_of(source.replica));
-            let width = self.drawing.size_of(&label).0;
-            self.label(&label, &[start.towards(end, 300).offset(width / 2 + 14, -direction * 8)]);
-        }
-    }
-
     /// Hatches the columns in which a device was out of reach. Returns their labels, each with the places that suit it.
     pub(super) fn absences(&mut self, absences: &[Absence]) -> Vec<(Token, Vec<Point>)> {
         let (layout, window) = (self.layout, self.window);
@@ -319,6 +255,9 @@ impl Picture<'_> {
             let right = if reaches_screen { lane.end - 4 } else { end.right() };
             let area = Rect::new(left, start.y, right - left, start.height);
             self.drawing.stripes(area);
+            if !is_ongoing {
+                self.past_absences.push(area);
+            }
 
             let label = Token::note(reason).bold().color(Color::Ink);
             let (width, height) = self.drawing.size_of(&label);
@@ -335,9 +274,4 @@ impl Picture<'_> {
         }
         labels
     }
-}
-
-/// The corner of a card that an arrow leaves, downward or upward.
-pub(super) fn corner(card: Rect, direction: i64) -> Point {
-    Point { x: card.right() - 4, y: card.center().y + direction * card.height / 2 }
 }

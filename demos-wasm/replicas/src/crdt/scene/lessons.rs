@@ -103,7 +103,7 @@ impl Picture<'_> {
         self.playing() == Some((Lesson::LikesTwice, 2)) && transit.sent_at.0 == self.moment.log.now()
     }
 
-    /// Whether the messages in flight are dots, because their cards would cover the comparison that a pause is about.
+    /// Whether the messages in flight show only their new tag, because their cards would cover the comparison that a pause is about.
     pub(super) fn is_crowded(&self) -> bool {
         !self.drawing.is_wide() && self.playing() == Some((Lesson::RepairedCart, 3))
     }

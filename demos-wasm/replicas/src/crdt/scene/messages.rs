@@ -1,8 +1,8 @@
 //! Draws the links, and the messages in flight. One with news shows its payload, on its way from a card to a screen. The rest are dots
 //! beside the devices.
 
-use super::lanes::corner;
-use super::state::{Contents, Surface, icon};
+use super::arrows::corner;
+use super::state::{Contents, Surface, color_of, icon};
 use super::{Picture, items, units};
 use crate::crdt::ghost::history::{Snapshot, Source};
 use crate::crdt::node::kind::{Effect, Kind, Replication};
@@ -78,8 +78,8 @@ impl Picture<'_> {
             return style.direct(start.offset(0, 12 * direction), end.offset(0, -12 * direction), 0);
         };
 
-        let origin = self.origin(source).unwrap_or(layout.card(from, layout.grid.columns - 1));
         let mut end = self.screen_entry(from, to);
+        let origin = self.departure(source, end).unwrap_or(layout.card(from, layout.grid.columns - 1));
         // A guided run pauses as a message leaves, so it starts clear of its card, and ahead of its duplicate.
         let link = (from, to, transit.message);
         let mut flights = self.moment.world.flights().iter();
@@ -96,12 +96,17 @@ impl Picture<'_> {
             end =
                 Point { x: layout.lane(to).end + 10, y: body.center().y - direction * (body.height / 2 + 4) };
         }
-        let style = if self.is_crowded() {
-            MessageStyle::routine()
-        } else {
-            MessageStyle::payload(self.payload(transit, source))
-        };
-        style.direct(corner(origin, direction), end, head_start)
+        let new_tag = if self.is_crowded() { self.new_tag(transit) } else { None };
+        let token = new_tag.unwrap_or_else(|| self.payload(transit, source));
+        MessageStyle::payload(token).direct(corner(origin, direction), end, head_start)
+    }
+
+    /// The tag in a message that its receiver has yet to see.
+    fn new_tag(&self, transit: &Transit<'_, Message>) -> Option<Token> {
+        let Message::State(sent) = transit.message else { return None };
+        let receiver = self.history.present(transit.to);
+        let (tag, _) = sent.dots().iter().find(|(tag, _)| !receiver.state.context().contains(*tag))?;
+        Some(Token::chip(words::tag_name(*tag)).color(color_of(*tag)))
     }
 
     /// A small card with the state, the delta, or the operation in a message.

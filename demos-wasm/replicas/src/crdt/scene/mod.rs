@@ -5,10 +5,11 @@
 //!
 //! 1. `layout` places the lanes, the columns and the devices, and `window` chooses the columns that are visible.
 //! 2. `state` draws a state, slot by slot, with `items` and `clock`.
-//! 3. `lanes`, `devices` and `messages` draw the past, the present, and what is in flight.
+//! 3. `lanes` and `arrows` draw the past, `devices` the present, and `messages` what is in flight.
 //! 4. `comparison` shows why a merge kept what it did, and `lessons` adds what only one guided run needs.
 //! 5. `description` puts a card into words.
 
+mod arrows;
 mod clock;
 mod comparison;
 mod description;
@@ -49,6 +50,8 @@ struct Picture<'a> {
     renderer: &'a Renderer<'a>,
     /// The slots of cards that get a ring.
     rings: Vec<(Serial, usize, Color)>,
+    /// The hatched areas of the absences that have ended.
+    past_absences: Vec<Rect>,
     /// The areas that an optional label must avoid.
     taken: Vec<Rect>,
 }
@@ -71,6 +74,7 @@ pub(super) fn draw(config: &Config, updates: &[Update], moment: &View<'_>) -> Sc
         window: &window,
         renderer: &renderer,
         rings: Vec::new(),
+        past_absences: Vec::new(),
         taken: Vec::new(),
     };
     picture.devices(updates);

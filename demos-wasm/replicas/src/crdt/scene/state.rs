@@ -392,17 +392,18 @@ impl<'a> Renderer<'a> {
             return forms.map(|form| form.color(color_of(stamp.dot))).into();
         }
 
-        let text = |tag: &Dot| Token::note(words::tag_name(*tag)).bold().color(color_of(*tag));
         let chips =
             trace.tags.iter().map(|tag| chip(drawing, &words::tag_name(*tag), style).color(color_of(*tag)));
         let chips = Token::row(chips).gap(2);
-        let replacement = replaced
-            .map(|tag| Token::row([text(&tag).struck().faded(true), chips.clone()]).gap(drawing.pick(8, 2)));
-        let count = Token::note(format!("×{}", trace.tags.len()));
-        replacement
-            .into_iter()
-            .chain([chips, Token::row(trace.tags.iter().map(text)).gap(2).faded(!trace.is_present), count])
-            .collect()
+        let replacement = replaced.map(|tag| {
+            Token::row([tag_text(&tag).struck().faded(true), chips.clone()]).gap(drawing.pick(8, 2))
+        });
+        let names = Token::row(trace.tags.iter().map(tag_text)).gap(5).faded(!trace.is_present);
+        let count = Token::note(format!("{} tags", trace.tags.len()));
+        // One dot in the color of each tag.
+        let dots = Token::row(trace.tags.iter().map(|tag| Token::block(5, 5).color(color_of(*tag)))).gap(1);
+        let summaries = [count, dots.min_size(0, line(drawing))].into_iter().filter(|_| trace.tags.len() > 1);
+        replacement.into_iter().chain([chips, names]).chain(summaries).collect()
     }
 
     /// A timestamp, in the color of its writer. `None` stands for one that is still unknown.
@@ -450,14 +451,16 @@ impl<'a> Renderer<'a> {
             _ => {
                 let rows = Token::column(traces.iter().map(marked)).gap(2);
                 forms.extend((surface == Surface::Screen).then(|| rows.clone().scaled(125)));
-                forms.extend([
-                    rows,
-                    Token::column(traces.iter().map(name)).gap(0).scaled(if surface == Surface::Screen {
-                        135
-                    } else {
-                        100
-                    }),
-                ]);
+                let tagged = |trace: &Trace| {
+                    Token::row([name(trace).scaled(90)].into_iter().chain(trace.tags.iter().map(tag_text)))
+                        .gap(3)
+                };
+                forms.push(rows);
+                if self.kind() == Kind::MvRegister {
+                    forms.push(Token::column(traces.iter().map(tagged)).gap(0));
+                }
+                let scale = if surface == Surface::Screen { 135 } else { 100 };
+                forms.push(Token::column(traces.iter().map(name)).gap(0).scaled(scale));
             }
         }
 
@@ -471,6 +474,11 @@ impl<'a> Renderer<'a> {
         }
         fit(drawing, size, forms)
     }
+}
+
+/// A tag without its chip.
+fn tag_text(tag: &Dot) -> Token {
+    Token::note(words::tag_name(*tag)).bold().color(color_of(*tag))
 }
 
 /// The tag that an addition replaced.

@@ -272,3 +272,41 @@ fn an_update_has_one_waiting_line() {
     lines.dedup();
     assert_eq!(lines, [" the devices to sync"]);
 }
+
+#[test]
+fn a_dropped_message_leaves_a_mark_at_its_card() {
+    let mut trial = played("replicas=2", "request:1:more,hurry:1");
+    trial.act(&format!("drop:{}", trial.player.run().flights().len() - 1));
+    trial.act("play:5000");
+    assert!(trial.player.picture().describe().contains("A message from Laptop to Phone was dropped"));
+    assert_eq!(problems(&trial.player.picture()), []);
+}
+
+#[test]
+fn every_layout_of_a_register_has_a_button_for_each_clock() {
+    for replicas in 2..=5 {
+        let player = played(&format!("type=lww-register;replicas={replicas}"), "play:100").player;
+        for arrangement in [Arrangement::Wide, Arrangement::Narrow] {
+            assert_eq!(live_picture(&player, arrangement).matches("data-do=\"skew:").count(), replicas);
+        }
+    }
+}
+
+#[test]
+fn a_disabled_rule_is_named_only_for_a_type_that_has_it() {
+    for (kind, is_named) in [("lww-register", true), ("mv-register", false)] {
+        let mut player = lesson(LOST_WRITE, 0);
+        player.handle("free-play", "");
+        player.handle("vary:type", kind);
+        assert_eq!(player.region("picture").as_str().contains("turned off"), is_named, "{kind}");
+    }
+}
+
+#[test]
+fn on_a_phone_the_deciding_message_shows_its_new_tag() {
+    let player = lesson(REPAIRED_CART, 3);
+    let [paused, later] =
+        [&player, &lesson(REPAIRED_CART, 4)].map(|it| live_picture(it, Arrangement::Narrow));
+    // One step later, the message has arrived, and the phone's screen has the tag instead.
+    assert_eq!(paused.matches(">L1<").count(), later.matches(">L1<").count());
+}

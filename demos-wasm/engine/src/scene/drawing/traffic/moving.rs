@@ -360,9 +360,10 @@ impl Painter<'_> {
         self.path(class, color, &Route::straight(path.beside(start, placed.offset), placed.at).data());
     }
 
-    /// Writes the number of messages in a stack beside its top token, on the side that faces away from the wire.
+    /// Writes the number of messages in a stack beside its top token, on the side that faces away from the wire. The
+    /// number comes first, because “×2” resembles the write `x=2`.
     fn count(&mut self, top: &PlacedMessage<'_>, count: usize) {
-        let (text, [from, to]) = (format!("×{count}"), top.routed.path.ends());
+        let (text, [from, to]) = (format!("{count}×"), top.routed.path.ends());
         let width = self.metrics.width(&text, true, 90);
         let distance = (top.size.0 + width) / 2 + 3;
 
