@@ -4,7 +4,7 @@
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempDisposableSync, readFileSync, writeFileSync } from "node:fs";
 import { cpus, tmpdir } from "node:os";
 import { join } from "node:path";
 import { bugs } from "../../exercises/build-raft/tests/bugs.mjs";
@@ -22,20 +22,17 @@ const busySeconds = () => cpus().reduce((sum, { times }) => sum + times.user + t
 
 const [program, students = "30", ...options] = process.argv.slice(2);
 assert.ok(program && Number(students) >= 1, "Usage: node grader.mjs SITE_GEN [STUDENTS [GRADER_OPTIONS...]]");
-const folder = mkdtempSync(join(tmpdir(), "class-"));
-try {
-  for (let index = 0; index < Number(students); index++) {
-    // Every third student has a bug.
-    const [expected, code] =
-      index % 3 === 2 ? ["failed", WRONG[Math.floor((index * WRONG.length) / students)]] : ["passed", CORRECT[index % CORRECT.length]];
-    writeFileSync(join(folder, `${index}-${expected}.js`), code);
-  }
-  const [start, busy] = [performance.now(), busySeconds()];
-  const command = ["grade", join(COURSE, "6-read"), folder, "--engine", "chromium", ...options];
-  const { engine, solutions } = JSON.parse(execFileSync(program, command, { maxBuffer: Infinity, stdio: [0, "pipe", 2] }));
-  const [seconds, cpu] = [(performance.now() - start) / 1000, busySeconds() - busy].map(Math.round);
-  console.log(`${students} solutions in ${engine}: ${seconds} s, and ${cpu} s of the machine's CPU time`);
-  for (const { file, status } of solutions) assert.ok(file.endsWith(`-${status}.js`), `${file}: ${status}`);
-} finally {
-  rmSync(folder, { recursive: true });
+using scratch = mkdtempDisposableSync(join(tmpdir(), "class-"));
+const folder = scratch.path;
+for (let index = 0; index < Number(students); index++) {
+  // Every third student has a bug.
+  const [expected, code] =
+    index % 3 === 2 ? ["failed", WRONG[Math.floor((index * WRONG.length) / students)]] : ["passed", CORRECT[index % CORRECT.length]];
+  writeFileSync(join(folder, `${index}-${expected}.js`), code);
 }
+const [start, busy] = [performance.now(), busySeconds()];
+const command = ["grade", join(COURSE, "6-read"), folder, "--engine", "chromium", ...options];
+const { engine, solutions } = JSON.parse(execFileSync(program, command, { maxBuffer: Infinity, stdio: [0, "pipe", 2] }));
+const [seconds, cpu] = [(performance.now() - start) / 1000, busySeconds() - busy].map(Math.round);
+console.log(`${students} solutions in ${engine}: ${seconds} s, and ${cpu} s of the machine's CPU time`);
+for (const { file, status } of solutions) assert.ok(file.endsWith(`-${status}.js`), `${file}: ${status}`);

@@ -62,22 +62,18 @@ function medians(samples) {
 
 const books = process.argv.slice(2);
 if (books.length === 0) throw new Error("name the folders of the books to compare");
-const servers = await Promise.all(books.map(serve));
-const browser = await chromium.launch(CHROMIUM);
-try {
-  for (const path of PAGES) {
-    const urls = servers.map((server) => `http://127.0.0.1:${server.address().port}/${path}`);
-    // This visit compresses the files.
-    for (const url of urls) await visit(browser, url);
+await using resources = new AsyncDisposableStack();
+const servers = (await Promise.all(books.map(serve))).map((server) => resources.use(server));
+const browser = resources.use(await chromium.launch(CHROMIUM));
+for (const path of PAGES) {
+  const urls = servers.map((server) => `http://127.0.0.1:${server.address().port}/${path}`);
+  // This visit compresses the files.
+  for (const url of urls) await visit(browser, url);
 
-    const samples = books.map(() => []);
-    for (let round = 0; round < ROUNDS; round++) {
-      for (const [index, url] of urls.entries()) samples[index].push(await visit(browser, url, SLOW_4G));
-    }
-    console.log(`${path}: milliseconds until the text is painted, and until the first demo is live`);
-    console.table(Object.fromEntries(books.map((book, index) => [book, medians(samples[index])])));
+  const samples = books.map(() => []);
+  for (let round = 0; round < ROUNDS; round++) {
+    for (const [index, url] of urls.entries()) samples[index].push(await visit(browser, url, SLOW_4G));
   }
-} finally {
-  await browser.close();
-  for (const server of servers) server.close();
+  console.log(`${path}: milliseconds until the text is painted, and until the first demo is live`);
+  console.table(Object.fromEntries(books.map((book, index) => [book, medians(samples[index])])));
 }

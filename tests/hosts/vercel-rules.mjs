@@ -2,7 +2,7 @@
 // Usage: npm ci --prefix tests/hosts --ignore-scripts && node tests/hosts/vercel-rules.mjs PATH_TO_SITE_GEN
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempDisposableSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { test } from "node:test";
@@ -55,23 +55,20 @@ function openUrls(config) {
  * @returns {{ severity: string, message: string, hint: string }[]}
  */
 function reported(config) {
-  const folder = mkdtempSync(join(tmpdir(), "vercel-rules-"));
-  try {
-    for (const page of PAGES) {
-      mkdirSync(dirname(join(folder, "content", page)), { recursive: true });
-      writeFileSync(join(folder, "content", page), "# Page\n");
-    }
-    writeFileSync(join(folder, "site.toml"), "");
-    writeFileSync(join(folder, "vercel.json"), JSON.stringify(config));
-    const { stdout } = spawnSync(program, ["check", "--format", "json"], { cwd: folder, encoding: "utf8" });
-    const records = stdout
-      .trim()
-      .split("\n")
-      .map((line) => JSON.parse(line));
-    return records.filter(({ rule, severity }) => rule === "access-rule" && severity !== "note");
-  } finally {
-    rmSync(folder, { recursive: true });
+  using scratch = mkdtempDisposableSync(join(tmpdir(), "vercel-rules-"));
+  const folder = scratch.path;
+  for (const page of PAGES) {
+    mkdirSync(dirname(join(folder, "content", page)), { recursive: true });
+    writeFileSync(join(folder, "content", page), "# Page\n");
   }
+  writeFileSync(join(folder, "site.toml"), "");
+  writeFileSync(join(folder, "vercel.json"), JSON.stringify(config));
+  const { stdout } = spawnSync(program, ["check", "--format", "json"], { cwd: folder, encoding: "utf8" });
+  const records = stdout
+    .trim()
+    .split("\n")
+    .map((line) => JSON.parse(line));
+  return records.filter(({ rule, severity }) => rule === "access-rule" && severity !== "note");
 }
 
 for (const rules of RULES) {

@@ -2,12 +2,14 @@
 //
 //   node tests/relevance/first-page.mjs DIST TABLE [--misses]
 
+import { parseArgs } from "node:util";
 import { openBook } from "./book.mjs";
 import { answerBytes } from "./bytes.mjs";
 import { ours } from "./ours.mjs";
 import { pageRank, readPairs } from "./pairs.mjs";
 
-const [dist, table] = process.argv.slice(2);
+const { values, positionals } = parseArgs({ options: { misses: { type: "boolean" } }, allowPositionals: true });
+const [dist, table] = positionals;
 const { book } = await openBook(dist);
 const pairs = await readPairs(table);
 
@@ -17,7 +19,7 @@ for (const kind of new Set(pairs.map((pair) => pair.kind))) {
   for (const { query, answers } of pairs.filter((pair) => pair.kind === kind)) {
     const places = await ours(book, query, 3);
     if (pageRank(answers, places) === 1) right += 1;
-    else if (process.argv.includes("--misses")) console.log([query, ...places].join("\n    "));
+    else if (values.misses) console.log([query, ...places].join("\n    "));
 
     const { answer, excerpts } = await answerBytes(dist, query, false);
     sizes.push(answer + excerpts);

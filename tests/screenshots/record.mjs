@@ -6,7 +6,7 @@
 // Chromium is $CHROMIUM or /usr/bin/chromium. Before the first run: npm ci --ignore-scripts --prefix tests/screenshots
 
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempDisposableSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -149,21 +149,17 @@ if (!out?.endsWith(".webp") || extra.length > 0) {
   process.exit(2);
 }
 
-const browser = await chromium.launch({ ...CHROMIUM, args: [...CHROMIUM.args, "--hide-scrollbars"] });
-const folder = mkdtempSync(join(tmpdir(), "site-gen-record-"));
-try {
-  const url = buildExample(program, folder);
-  const page = await browser.newPage({ viewport: VIEWPORT, colorScheme: "light" });
-  page.setDefaultTimeout(120_000);
-  const frames = await record(page, url);
+await using browser = await chromium.launch({ ...CHROMIUM, args: [...CHROMIUM.args, "--hide-scrollbars"] });
+using scratch = mkdtempDisposableSync(join(tmpdir(), "site-gen-record-"));
+const folder = scratch.path;
+const url = buildExample(program, folder);
+const page = await browser.newPage({ viewport: VIEWPORT, colorScheme: "light" });
+page.setDefaultTimeout(120_000);
+const frames = await record(page, url);
 
-  const images = frames.map((frame) => frame.png);
-  const delay = frames.map((frame) => frame.ms);
-  const { size } = await sharp(images, { join: { animated: true } })
-    .webp({ delay, quality: 50, minSize: true })
-    .toFile(out);
-  console.log(`${out}: ${delay.reduce((sum, ms) => sum + ms) / 1000} s, ${Math.round(size / 1000)} KB`);
-} finally {
-  rmSync(folder, { recursive: true });
-  await browser.close();
-}
+const images = frames.map((frame) => frame.png);
+const delay = frames.map((frame) => frame.ms);
+const { size } = await sharp(images, { join: { animated: true } })
+  .webp({ delay, quality: 50, minSize: true })
+  .toFile(out);
+console.log(`${out}: ${delay.reduce((sum, ms) => sum + ms) / 1000} s, ${Math.round(size / 1000)} KB`);
