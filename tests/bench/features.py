@@ -83,7 +83,7 @@ def question_bank(count: int, is_shared: bool) -> Content:
 
     def question(n: int) -> str:
         text = f"Which of {n} servers stores the entry? " * 8
-        return f"<!-- ANCHOR: q{n} -->\n{text}\n\n::: private\nA majority.\n:::\n<!-- ANCHOR_END: q{n} -->\n\n"
+        return f"<!-- ANCHOR: q{n} -->\n{text}\n\n::: {{.hidden}}\nA majority.\n:::\n<!-- ANCHOR_END: q{n} -->\n\n"
 
     if is_shared:
         return {**pages(count, 1, "{{{{#include _bank.md:q{}}}}}".format), "_bank.md": "".join(map(question, range(count)))}

@@ -8,6 +8,8 @@ import { CHROMIUM } from "../chromium.mjs";
 
 const DEMOS = (process.env.DEMOS ?? "raft-log").split(",");
 const ROUNDS = Number(process.env.ROUNDS ?? 3);
+/** The number of requests in free play before its frames are measured. */
+const ACTIONS = Number(process.env.ACTIONS ?? 1);
 const PHONE = { viewport: { width: 390, height: 664 }, deviceScaleFactor: 2, isMobile: true, hasTouch: true };
 /** The number of frames that are measured in each mode. */
 const FRAMES = 200;
@@ -20,10 +22,10 @@ function installClock() {
   const due = [];
   let time = 0;
   window.requestAnimationFrame = (callback) => due.push(callback);
-  window.frame = () =>
+  window.frame = (milliseconds = 1000 / 60) =>
     new Promise((done) =>
       request(() => {
-        time += 1000 / 60;
+        time += milliseconds;
         for (const callback of due.splice(0)) callback(time);
         // A task that is queued now runs after the frame's layout and painting.
         setTimeout(done);
@@ -43,6 +45,15 @@ async function drawGuidedFrame(figure) {
   if (!figure.querySelector(".strip > .bar").textContent.includes("Pause")) figure.querySelector(".bar > .main").click();
   await window.frame();
   return true;
+}
+
+/** Runs in the page. Presses the request buttons in turn, about a second apart. Some demos have none. */
+async function sendRequests(figure, count) {
+  for (let sent = 0; sent < count; sent++) {
+    for (let frames = 0; sent > 0 && frames < 10; frames++) await window.frame(100);
+    const buttons = figure.querySelectorAll('[data-do^="request:"]');
+    buttons[sent % buttons.length]?.click();
+  }
 }
 
 /** Runs in the page. */
@@ -89,8 +100,7 @@ async function measure(browser, book, path, demo) {
   const firstTap = await costOfTap(".answers button, .choosing .node");
   const guided = await costOfFrames("guided", drawGuidedFrame);
   const enteringFreePlay = await costOfTap(".bar [data-do=free-play]");
-  // Some demos have no requests.
-  await figure.evaluate((figure) => figure.querySelector('[data-do^="request:"]')?.click());
+  await figure.evaluate(sendRequests, ACTIONS);
   const free = await costOfFrames("free", drawFreeFrame);
 
   await page.close();
