@@ -154,6 +154,13 @@ fn a_project_of_a_generator_without_an_adapter_is_undecided() {
 }
 
 #[test]
+fn the_list_that_settles_pages_publishes_no_copied_file() {
+    let flagged = "---\nstatus: draft\n---\nzzflagged";
+    let files = [("docs/a.md", flagged), ("docs/key.html", flagged), ("docs/b.md", "[Key](key.html)")];
+    assert_eq!(settled(&files, "docs/a.md:2").files_with("zzflagged"), [""; 0]);
+}
+
+#[test]
 fn a_flag_that_is_not_exact_is_undecided_until_one_list_settles_all_pages() {
     for (flag, key) in [
         ("tags: [private]\ndraft: false", "tags"),

@@ -15,16 +15,14 @@ use crate::site::publication::undecided::Undecided;
 
 impl Config {
     /// Whether a flag keeps its file off a site that is built without `--drafts`. Another generator's configuration can
-    /// publish drafts, but not private files. A list in `[withhold]` replaces an inexact flag of the same name.
+    /// publish drafts, but not private files.
     pub(in crate::site) fn honors(&self, flag: &Flag) -> bool {
-        let is_settled = !flag.is_exact() && self.withhold.contains_key(&flag.key);
         let is_included = self.blocks.is_private_edition && flag.key == "private";
-        !is_settled
-            && !is_included
-            && (flag.privacy == Privacy::Private || !self.project.pages.publishes_drafts)
+        !is_included && (flag.privacy == Privacy::Private || !self.project.pages.publishes_drafts)
     }
 
-    /// Returns the flag that withholds a file that would be copied.
+    /// Returns the flag that withholds a file that would be copied. The build never asks about such a file, so even an
+    /// inexact flag withholds it.
     pub(crate) fn withholding_flag(&self, path: &SourcePath, bytes: &[u8]) -> Option<Flag> {
         flags::of_file(path, bytes).filter(|flag| !self.drafts && self.honors(flag))
     }
@@ -72,12 +70,11 @@ impl Site {
     /// Asks about the pages with a flag that is not exact, such as the tag `private`. One list settles each key.
     pub(in crate::site) fn doubtful_flags(&self, config: &Config) -> Vec<Undecided> {
         let mut by_key: BTreeMap<String, Undecided> = BTreeMap::new();
+        let is_unsettled = |flag: &Flag| config.honors(flag) && !config.withhold.contains_key(&flag.key);
         let documents =
             self.written_pages().chain(&self.not_found).filter_map(|page| page.document.as_deref());
         for document in documents.filter(|_| !config.drafts) {
-            for Flag { key, span, .. } in
-                flags::doubts(&document.text).into_iter().filter(|flag| config.honors(flag))
-            {
+            for Flag { key, span, .. } in flags::doubts(&document.text).into_iter().filter(is_unsettled) {
                 let item = by_key.entry(key.clone()).or_insert_with(|| {
                 let message = format!("`{key}` may mark this page as a draft or as private");
                 let problem = Diagnostic::error("access-rule", document.path.as_str(), message);
