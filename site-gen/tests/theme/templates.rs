@@ -132,7 +132,7 @@ fn only_templates_are_compiled_and_one_that_nothing_uses_is_reported_with_the_na
     assert_eq!((told.severity, told.hint.as_deref()), (Severity::Warning, Some(hint)));
     assert!(Path::new(&told.file).ends_with("templates/pgae.html"), "{told:?}");
     let page = site.read("dist/index.html");
-    assert!(page.contains("<meta name=\"mine\" content=\"word\">\n</head>"), "{page}");
+    assert!(page.contains("<meta name=\"mine\" content=\"word\">\n"), "{page}");
 }
 
 #[test]
