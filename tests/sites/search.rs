@@ -206,9 +206,9 @@ fn a_first_answer_of_the_book_fits_its_budget() {
     let words = of("search/words")[0];
     let index = gzipped(&static_book().files["assets/search/index.js"]);
     println!("gzip: scripts {scripts}, index {index}, terms {terms}, places {places}, words {words}");
-    assert!(scripts + index + terms + places <= 36_200);
+    assert!(scripts + index + terms + places <= 36_000);
     // A misspelled word also loads the list of frequent words.
-    assert!(scripts + index + terms + places + words <= 40_900);
+    assert!(scripts + index + terms + places + words <= 40_700);
 }
 
 /// Returns the compressed size of one script, matched by exact name because `search` is a prefix of `search-open`.
