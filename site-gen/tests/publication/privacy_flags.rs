@@ -149,6 +149,7 @@ fn unclosed_front_matter_after_blank_lines_is_reported_if_it_is_private() {
 fn including_a_private_file_stops_the_build_until_it_is_only_a_draft() {
     for (config, written, file, head) in [
         (("site.toml", ""), "wages.md", "content/wages.md", "---\nprivate: true\n---"),
+        (("site.toml", ""), "wages.md", "content/wages.md", "---\ndraft: true\ntags: [private]\n---"),
         (("site.toml", ""), "../wages.txt", "wages.txt", "---\nprivate: true\n---"),
         (HUGO, "wages.md", "content/wages.md", "<!-- License -->\n---\nprivate: true\n---"),
     ] {

@@ -172,7 +172,34 @@ fn a_flag_that_is_not_exact_is_undecided_until_one_list_settles_all_pages() {
         let pages = [("docs/a.md", page.as_str()), ("docs/b.md", page.as_str())];
         assert_eq!(settled(&pages, "docs/a.md:2").files_with("zzflagged"), [""; 0], "{flag}");
 
-        let site = build(&pages, &[("site.toml", &format!("withhold.{key} = ['/docs/a.md']"))]);
+        let with_list = |list| build(&pages, &[("site.toml", &format!("withhold.{key} = {list}"))]);
+        let site = with_list("['/docs/a.md', '!/docs/b.md']");
         assert!(site.has("docs/b") && !site.has("docs/a"), "{flag}: {:#?}", site.report);
+
+        let site = with_list("[]");
+        assert!(site.has("docs/a") && site.has("docs/b"), "{flag}: {:#?}", site.report);
     }
+}
+
+#[test]
+fn a_later_page_with_a_flag_that_withholds_others_is_undecided() {
+    let flagged = "---\nstatus: draft\n---\nzzflagged";
+    let pages = [PAGES[0], ("docs/a.md", flagged), ("docs/later.md", flagged)];
+    let site = build(&pages, &[("site.toml", "withhold.status = ['/docs/a.md']")]);
+
+    assert!(!site.succeeded && site.files.is_empty(), "{:#?}", site.report);
+    site.assert_reports(&["docs/later.md:2", r#"`withhold.status = ["/docs/a.md", "/docs/later.md"]`"#]);
+}
+
+#[test]
+fn a_flag_on_the_404_page_is_undecided() {
+    let page = ("404.md", "---\nstatus: draft\n---\nzzflagged");
+    assert_eq!(settled(&[page], "404.md:2").files_with("zzflagged"), [""; 0]);
+}
+
+#[test]
+fn a_private_tag_is_undecided_on_a_draft_that_its_generator_publishes() {
+    let page = ("content/a.md", "---\ntags: [private]\ndraft: true\n---\nzzflagged");
+    let files = [("hugo.toml", "buildDrafts = true"), ("content/_index.md", "# Home"), page];
+    assert_eq!(settled(&files, "content/a.md:2").files_with("zzflagged"), [""; 0]);
 }

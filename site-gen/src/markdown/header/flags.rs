@@ -92,10 +92,12 @@ pub(crate) fn of_page(text: &str) -> Option<Flag> {
     all(text).into_iter().filter(Flag::is_exact).max_by_key(|flag| flag.privacy)
 }
 
-/// Returns the flags that only suggest that a page is private, unless it has an exact one.
+/// Returns the flags that suggest that a page is more private than its exact flags say.
 pub(crate) fn doubts(text: &str) -> Vec<Flag> {
-    let flags = all(text);
-    if flags.iter().any(Flag::is_exact) { Vec::new() } else { flags }
+    let mut flags = all(text);
+    let declared = flags.iter().filter(|flag| flag.is_exact()).map(|flag| flag.privacy).max();
+    flags.retain(|flag| Some(flag.privacy) > declared);
+    flags
 }
 
 fn all(text: &str) -> Vec<Flag> {
@@ -129,12 +131,12 @@ fn all(text: &str) -> Vec<Flag> {
     flags
 }
 
-/// Returns the strictest flag of a file in any format. An exact flag takes precedence.
+/// Returns the strictest flag of a file in any format. Of two equally strict flags, it prefers an exact one.
 pub(crate) fn of_file(path: &SourcePath, bytes: &[u8]) -> Option<Flag> {
     let extension = path.name().rsplit_once('.').unwrap_or_default().1.to_ascii_lowercase();
     let head = bytes[..bytes.len().min(HEAD_BYTES)].utf8_chunks().next()?.valid();
     let head = head.trim_start_matches('\u{feff}');
-    let of_page = |text: &str| all(text).into_iter().max_by_key(|flag| (flag.is_exact(), flag.privacy));
+    let of_page = |text: &str| all(text).into_iter().max_by_key(|flag| (flag.privacy, flag.is_exact()));
 
     match extension.as_str() {
         // Here, `---` starts the data, in which `private: true` may mean anything.

@@ -16,7 +16,7 @@ pub(crate) const LIST_FILES: &str = "list there every file that must stay privat
 
 /// The advice for the pages that the list `withhold.private` settles one by one.
 pub(super) const LIST_PAGES: &str =
-    "to publish such a page instead, give it `draft: false`, or put a `!` before its pattern";
+    "to publish such a page instead, give it `draft: false`, or list its path after a `!`";
 
 /// A question about files, which a list in `[withhold]` settles.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -130,7 +130,7 @@ impl Site {
         // Several items may have one name, but TOML allows a key only once.
         let mut lists: BTreeMap<String, BTreeSet<SourcePath>> = BTreeMap::new();
         for Undecided { name, problem, files, advice } in items {
-            if files.as_ref().is_none_or(|files| files.iter().any(|file| self.page_of(file).is_some())) {
+            if files.as_ref().is_none_or(|files| files.iter().any(|file| self.publishes_text_of(file))) {
                 lists.entry(name).or_default().extend(files.into_iter().flatten());
                 report.problems.push(problem);
                 report.advise(advice);
@@ -140,10 +140,13 @@ impl Site {
         let selection = &self.publication.selection;
         for (name, files) in lists {
             let published = selection.verdicts.keys().filter(|path| selection.allows(path));
-            report.lines.push(setting(&name, patterns_for(&files.iter().collect(), published)));
-            if config.withhold.contains_key(&name) {
-                report.advise("if that list exists, add to it");
+            let mut patterns = Vec::new();
+            if let Some(list) = config.withhold.get(&name) {
+                patterns.extend_from_slice(list.texts());
+                report.advise("remove the old list of the same name");
             }
+            patterns.extend(patterns_for(&files.iter().collect(), published));
+            report.lines.push(setting(&name, patterns));
         }
     }
 }

@@ -13,6 +13,8 @@ use crate::site::Site;
 use crate::site::config::Config;
 use crate::site::publication::undecided::Undecided;
 
+const LIST_FLAGGED_PAGES: &str = "to publish such a page, list its path after a `!`; if the key never marks a private page, leave its list empty";
+
 impl Config {
     /// Whether a flag keeps its file off a site that is built without `--drafts`. Another generator's configuration can
     /// publish drafts, but not private files.
@@ -25,6 +27,12 @@ impl Config {
     /// inexact flag withholds it.
     pub(crate) fn withholding_flag(&self, path: &SourcePath, bytes: &[u8]) -> Option<Flag> {
         flags::of_file(path, bytes).filter(|flag| !self.drafts && self.honors(flag))
+    }
+
+    /// Whether the list `withhold.KEY` is empty or exempts `page`.
+    /// A list with patterns shows that the key does mark private pages, so it must name each exception.
+    fn publishes_despite(&self, key: &str, page: &SourcePath) -> bool {
+        self.withhold.get(key).is_some_and(|list| list.texts().is_empty() || list.exempts(page.as_str()))
     }
 
     /// Makes a page a draft if it has a flag.
@@ -70,21 +78,22 @@ impl Site {
     /// Asks about the pages with a flag that is not exact, such as the tag `private`. One list settles each key.
     pub(in crate::site) fn doubtful_flags(&self, config: &Config) -> Vec<Undecided> {
         let mut by_key: BTreeMap<String, Undecided> = BTreeMap::new();
-        let is_unsettled = |flag: &Flag| config.honors(flag) && !config.withhold.contains_key(&flag.key);
         let documents =
             self.written_pages().chain(&self.not_found).filter_map(|page| page.document.as_deref());
         for document in documents.filter(|_| !config.drafts) {
+            let is_unsettled =
+                |flag: &Flag| config.honors(flag) && !config.publishes_despite(&flag.key, &document.path);
             for Flag { key, span, .. } in flags::doubts(&document.text).into_iter().filter(is_unsettled) {
                 let item = by_key.entry(key.clone()).or_insert_with(|| {
-                let message = format!("`{key}` may mark this page as a draft or as private");
-                let problem = Diagnostic::error("access-rule", document.path.as_str(), message);
-                Undecided {
-                    name: key,
-                    problem: problem.at(&document.text, span.unwrap_or_default()),
-                    files: None,
-                    advice: "remove each public page from its list, but keep the list even if it is empty",
-                }
-            });
+                    let message = format!("`{key}` may mark this page as a draft or as private");
+                    let problem = Diagnostic::error("access-rule", document.path.as_str(), message);
+                    Undecided {
+                        name: key,
+                        problem: problem.at(&document.text, span.unwrap_or_default()),
+                        files: None,
+                        advice: LIST_FLAGGED_PAGES,
+                    }
+                });
                 item.files.get_or_insert_default().insert(document.path.clone());
             }
         }
