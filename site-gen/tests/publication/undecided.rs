@@ -192,6 +192,38 @@ fn a_later_page_with_a_flag_that_withholds_others_is_undecided() {
 }
 
 #[test]
+fn one_error_asks_about_a_flagged_page_and_its_companions() {
+    for (flagged, companion) in [("f/README.md", "f/c.md"), ("f.md", "f/c.md"), ("e.md", "e.uk.md")] {
+        let page = (flagged, "---\ntags: [private]\n---\nzzflagged");
+        let site = settled(&[page, (companion, "# zzflagged")], &format!("{flagged}:2"));
+        assert_eq!(site.files_with("zzflagged"), [""; 0], "{companion}");
+    }
+}
+
+#[test]
+fn a_later_page_below_an_index_that_is_withheld_for_its_flag_is_undecided() {
+    let pages = [PAGES[0], ("f/README.md", "---\ntags: [private]\n---\n# F"), ("f/later.md", "# Later")];
+    let with_settings = |settings| build(&pages, &[("site.toml", settings)]);
+
+    with_settings("withhold.tags = ['/f/README.md']").assert_refused(&["f/later.md", "withhold.private"]);
+    assert!(with_settings("withhold.tags = []").has("f/later"));
+    assert!(with_settings("withhold.indexes = ['/f/README.md']").has("f/later"));
+}
+
+#[test]
+fn the_hint_places_a_line_below_the_header_of_its_table() {
+    let page = ("a.md", "---\ntags: [draft]\n---\n::: tutor\nA\n:::\n\n::: solution\nB\n:::");
+    let with_settings = |settings| build(&[PAGES[0], page], &[("site.toml", settings)]);
+
+    with_settings("[withhold]\n[ blocks ]").assert_reports(&[
+        "`solutions = false` at the top of `site.toml`",
+        r#"`private = ["tutor"]` below `[blocks]`"#,
+        r#"`tags = ["/a.md"]` below `[withhold]`"#,
+    ]);
+    with_settings("withhold.other = []").assert_reports(&[r#"`withhold.tags = ["/a.md"]` and "#]);
+}
+
+#[test]
 fn a_flag_on_the_404_page_is_undecided() {
     let page = ("404.md", "---\nstatus: draft\n---\nzzflagged");
     assert_eq!(settled(&[page], "404.md:2").files_with("zzflagged"), [""; 0]);

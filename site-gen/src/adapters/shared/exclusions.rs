@@ -276,10 +276,10 @@ pub(in crate::adapters) fn undecided(
     key: &str,
     message: String,
 ) -> Option<Diagnostic> {
-    let hint = format!(
-        "list all files that `{key}` hides at the top of `site.toml`, as in `{}`, or use `[]` if it hides none",
-        undecided::setting(key, vec!["private/".to_owned()])
-    );
+    let setting = undecided::setting(key, vec!["private/".to_owned()]);
+    let (place, line) = site.config.placement(&setting);
+    let hint =
+        format!("list all files that `{key}` hides {place}, as in `{line}`, or use `[]` if it hides none");
     (!site.config.withhold.contains_key(key)).then(|| file.error_at(key, message).hint(hint))
 }
 

@@ -24,7 +24,7 @@ pub(crate) mod project;
 pub(crate) mod syntaxes;
 pub(crate) mod widgets;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use toml::de::{DeTable, DeValue};
@@ -153,6 +153,8 @@ pub struct Config {
     pub(crate) withhold: BTreeMap<String, Patterns>,
     /// Whether a setting that withholds content is invalid or misplaced, so that it is unknown what may be published.
     pub(crate) has_invalid_withhold: bool,
+    /// The tables that have a header such as `[withhold]` in `site.toml`.
+    pub(crate) table_headers: BTreeSet<String>,
     /// Whether drafts are published. This is a build option, not a key in `site.toml`.
     pub drafts: bool,
     /// The page order from another generator's configuration. This is not a key in `site.toml`.
@@ -231,6 +233,7 @@ impl Default for Config {
             external: BTreeMap::new(),
             withhold: BTreeMap::new(),
             has_invalid_withhold: false,
+            table_headers: BTreeSet::new(),
             drafts: false,
             contents: Contents::default(),
             project: Project::default(),
@@ -330,6 +333,10 @@ impl Config {
             let has_error =
                 reader.problems[earlier..].iter().any(|problem| problem.severity == Severity::Error);
             config.has_invalid_withhold |= has_error && misplaced::may_withhold(key.get_ref(), value);
+
+            if text[..key.span().start].trim_end_matches([' ', '\t']).ends_with('[') {
+                config.table_headers.insert(key.get_ref().to_string());
+            }
         }
 
         // A lookalike character, such as a curly quote, makes the parser split its line into meaningless keys and
@@ -341,6 +348,15 @@ impl Config {
         // The parser yields keys in alphabetical order, but diagnostics should be in file order.
         reader.problems.sort_by(|left, right| left.order().cmp(&right.order()));
         (config, reader.problems)
+    }
+
+    /// Returns where to add a line such as `withhold.tags = []`, and the text to add there. TOML doesn't allow a dotted key
+    /// for a table that also has a header.
+    pub(crate) fn placement<'a>(&self, line: &'a str) -> (String, &'a str) {
+        match line.split_once('.').filter(|(table, _)| self.table_headers.contains(*table)) {
+            Some((table, entry)) => (format!("below `[{table}]` in `site.toml`"), entry),
+            None => ("at the top of `site.toml`".to_owned(), line),
+        }
     }
 }
 

@@ -53,7 +53,7 @@ impl Report {
         }
     }
 
-    fn into_error(self) -> Option<Diagnostic> {
+    fn into_error(self, config: &Config) -> Option<Diagnostic> {
         let (first, others) = self.problems.split_first()?;
         let mut message = first.message.clone();
         for problem in others {
@@ -61,9 +61,12 @@ impl Report {
             message += &format!("; also, at {}:{line}, {}", problem.file, problem.message);
         }
 
-        let lines = Vec::from_iter(self.lines.iter().map(|line| format!("`{line}`")));
-        let hint =
-            format!("add {} at the top of `site.toml`; {}", lines.join(" and "), self.advice.join("; "));
+        let mut by_place: BTreeMap<String, Vec<String>> = BTreeMap::new();
+        for (place, line) in self.lines.iter().map(|line| config.placement(line)) {
+            by_place.entry(place).or_default().push(format!("`{line}`"));
+        }
+        let additions = by_place.iter().map(|(place, lines)| format!("{} {place}", lines.join(" and ")));
+        let hint = format!("add {}; {}", Vec::from_iter(additions).join(", and "), self.advice.join("; "));
         Some(Diagnostic { message, ..first.clone().hint(hint) })
     }
 }
@@ -76,8 +79,11 @@ impl Site {
             ..problem
         };
 
-        let pages =
-            [self.doubtful_flags(config), self.undecided_companions(config), self.privately_linked(config)];
+        let flags = self.doubtful_flags(config);
+        let flagged = flags.iter().flat_map(|item| item.files.iter().flatten());
+        let companions =
+            self.undecided_companions(&flagged.chain(self.listed_for_flags(config)).collect(), config);
+        let pages = [flags, companions, self.privately_linked(config)];
         let pages =
             pages.into_iter().flatten().map(|item| Undecided { problem: on_disk(item.problem), ..item });
         let mut report = Report::default();
@@ -92,7 +98,7 @@ impl Site {
             .block_questions()
             .map(|it| BlockQuestion { problem: on_disk(it.problem.clone()), ..it.clone() });
         report_blocks(in_pages.chain(passages.exercise_questions.iter().cloned()), config, &mut report);
-        report.into_error()
+        report.into_error(config)
     }
 
     /// Returns the lines of `site.toml` that declare what the build does by inference: the files that another generator

@@ -1,7 +1,7 @@
 //! Finds the pages that are probably as private as a withheld page: its translations, and the pages of the folder whose
 //! index it is. They may just as well be finished, so only their author can decide.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::Diagnostic;
 use crate::base::files::path::SourcePath;
@@ -17,13 +17,24 @@ const SCHEDULE_PAGES: &str =
 
 impl Site {
     /// Asks about each withheld page's companions. Another generator publishes the pages below an index regardless.
-    pub(in crate::site) fn undecided_companions(&self, config: &Config) -> Vec<Undecided> {
-        let mut undecided = self.translations_of_withheld_pages(config);
+    ///
+    /// The `flagged` pages have an inexact flag. They count as drafts even while they are undecided, so that one error
+    /// asks about them and their companions.
+    pub(in crate::site) fn undecided_companions(
+        &self,
+        flagged: &BTreeSet<&SourcePath>,
+        config: &Config,
+    ) -> Vec<Undecided> {
+        let public = Vec::from_iter(
+            self.written_pages().filter(|page| !flagged.contains(&SourcePath::new(page.file()))),
+        );
+        let mut undecided = self.translations_of_withheld_pages(flagged, &public, config);
         if !self.settings.is_migrated {
             let verdicts = self.publication.selection.verdicts.iter();
-            let unreleased =
-                verdicts.filter(|(_, verdict)| **verdict == Verdict::Draft || verdict.is_scheduled());
-            undecided.extend(unreleased.filter_map(|(index, _)| self.pages_below(index, config)));
+            let unreleased = verdicts.filter(|(path, verdict)| {
+                **verdict == Verdict::Draft || verdict.is_scheduled() || flagged.contains(path)
+            });
+            undecided.extend(unreleased.filter_map(|(index, _)| self.pages_below(index, &public, config)));
         }
         undecided
     }
@@ -32,18 +43,19 @@ impl Site {
         self.pages.iter().filter(|page| page.document.is_some() && !page.is_borrowed)
     }
 
-    /// If `draft` is a folder's index, asks about the folder's pages that the rest of the site doesn't link to.
-    fn pages_below(&self, draft: &SourcePath, config: &Config) -> Option<Undecided> {
+    /// If `draft` is a folder's index, asks about the folder's `public` pages that the other ones don't link to.
+    fn pages_below(&self, draft: &SourcePath, public: &[&Page], config: &Config) -> Option<Undecided> {
         let folder =
             if draft.is_index() { draft.folder().to_owned() } else { join(draft.folder(), draft.stem()) };
         let index = &self.pages[self.folders.get(&folder)?.index];
-        if folder.is_empty() || index.document.is_some() {
+        let has_other_index = index.document.is_some() && index.file() != draft.as_str();
+        if folder.is_empty() || has_other_index {
             return None;
         }
 
         let folder = folder + "/";
-        let (inside, outside): (Vec<_>, Vec<_>) =
-            self.written_pages().partition(|page| page.file().starts_with(&folder));
+        let (inside, outside): (Vec<&Page>, Vec<&Page>) =
+            public.iter().copied().partition(|page| page.file().starts_with(&folder));
         let linked = outside.into_iter().flat_map(Page::linked_pages).map(|page| self.pages[page].file());
         let linked: foldhash::HashSet<_> = linked.collect();
         let unlinked = inside
@@ -54,23 +66,33 @@ impl Site {
             return None;
         }
 
-        let message =
-            format!("this index is not published, but other pages in `{folder}` are: {}", file_list(&files));
+        let message = format!(
+            "this index {}, but other pages in `{folder}` are published: {}",
+            self.status(draft),
+            file_list(&files)
+        );
         let item = undecided(draft.as_str(), message, &files);
         let is_scheduled = self.publication.selection.verdicts.get(draft).is_some_and(Verdict::is_scheduled);
         Some(if is_scheduled { Undecided { advice: SCHEDULE_PAGES, ..item } } else { item })
     }
 
-    fn translations_of_withheld_pages(&self, config: &Config) -> Vec<Undecided> {
+    fn translations_of_withheld_pages(
+        &self,
+        flagged: &BTreeSet<&SourcePath>,
+        public: &[&Page],
+        config: &Config,
+    ) -> Vec<Undecided> {
         let selection = &self.publication.selection;
         let mut originals = BTreeMap::new();
         for (path, verdict) in &selection.verdicts {
             // A generator with a flag of its own publishes the translations of its drafts.
             let is_own_draft = *verdict == Verdict::Draft
                 && (!config.project.pages.has_draft_flag || selection.tolerated.contains(path));
-            let is_private = is_own_draft || verdict.refusal().is_some() && config.withholds(path.as_str());
+            let is_private = is_own_draft
+                || flagged.contains(path)
+                || verdict.refusal().is_some() && config.withholds(path.as_str());
             if is_private && path.is_markdown() {
-                originals.insert(original_key(path, &config.language), path.as_str());
+                originals.insert(original_key(path, &config.language), path);
             }
         }
 
@@ -78,12 +100,12 @@ impl Site {
             return Vec::new();
         }
         // A withheld `README.md` is not the original if `index.md` is published beside it.
-        for page in self.written_pages() {
+        for page in public {
             originals.remove(&original_key(&SourcePath::new(page.file()), &config.language));
         }
 
         let mut questions = Vec::new();
-        for page in self.written_pages() {
+        for page in public {
             let path = SourcePath::new(page.file());
             // Without its original, neither `a.fr.md` nor `fr/a.md` may have been placed as a translation.
             let language = language_in_path(&path).unwrap_or(&page.language);
@@ -91,11 +113,19 @@ impl Site {
                 && let Some(original) = originals.get(&original_key(&path, language))
                 && !is_declared_public(page, config)
             {
-                let message = format!("this page may be a translation of `{original}`, which is withheld");
+                let message = format!(
+                    "this page may be a translation of `{original}`, which {}",
+                    self.status(original)
+                );
                 questions.push(undecided(page.file(), message, &[page.file()]));
             }
         }
         questions
+    }
+
+    /// Describes a page that has companions, for a message.
+    fn status(&self, page: &SourcePath) -> &'static str {
+        if self.page_of(page).is_some() { "may be private" } else { "is withheld" }
     }
 }
 

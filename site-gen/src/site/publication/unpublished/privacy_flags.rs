@@ -99,6 +99,20 @@ impl Site {
         }
         by_key.into_values().collect()
     }
+
+    /// Returns the pages whose inexact flag the owner has confirmed, by naming them in that key's list.
+    pub(in crate::site) fn listed_for_flags<'a>(
+        &'a self,
+        config: &'a Config,
+    ) -> impl Iterator<Item = &'a SourcePath> {
+        let is_listed = |path: &SourcePath, flag: &Flag| {
+            config.withhold.get(&flag.key).is_some_and(|list| list.covers(path.as_str()))
+        };
+        let withheld = self.publication.selection.withheld_texts.iter();
+        withheld
+            .filter(move |(path, text)| flags::doubts(text).iter().any(|flag| is_listed(path, flag)))
+            .map(|(path, _)| path)
+    }
 }
 
 /// Whether a page is a draft only because of a flag other than a well-formed `draft: true`.
