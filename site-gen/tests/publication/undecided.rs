@@ -195,7 +195,11 @@ fn a_later_page_with_a_flag_that_withholds_others_is_undecided() {
 fn one_error_asks_about_a_flagged_page_and_its_companions() {
     for (flagged, companion) in [("f/README.md", "f/c.md"), ("f.md", "f/c.md"), ("e.md", "e.uk.md")] {
         let page = (flagged, "---\ntags: [private]\n---\nzzflagged");
-        let site = settled(&[page, (companion, "# zzflagged")], &format!("{flagged}:2"));
+        let files = [page, (companion, "# zzflagged")];
+        build(&PAGES, &files)
+            .assert_reports(&["may be private", "only if its original or that index is private"]);
+
+        let site = settled(&files, &format!("{flagged}:2"));
         assert_eq!(site.files_with("zzflagged"), [""; 0], "{companion}");
     }
 }

@@ -15,6 +15,9 @@ use crate::site::{Page, Site, join};
 const SCHEDULE_PAGES: &str =
     "to publish such a page later instead, give it a `publishDate` and `draft: false`";
 
+const IF_ORIGINAL_IS_PRIVATE: &str =
+    "withhold a translation, or a page below an index, only if its original or that index is private";
+
 impl Site {
     /// Asks about each withheld page's companions. Another generator publishes the pages below an index regardless.
     ///
@@ -43,7 +46,7 @@ impl Site {
         self.pages.iter().filter(|page| page.document.is_some() && !page.is_borrowed)
     }
 
-    /// If `draft` is a folder's index, asks about the folder's `public` pages that the other ones don't link to.
+    /// If `draft` is a folder's index, asks about the folder's `public` pages that no page outside it links to.
     fn pages_below(&self, draft: &SourcePath, public: &[&Page], config: &Config) -> Option<Undecided> {
         let folder =
             if draft.is_index() { draft.folder().to_owned() } else { join(draft.folder(), draft.stem()) };
@@ -71,7 +74,7 @@ impl Site {
             self.status(draft),
             file_list(&files)
         );
-        let item = undecided(draft.as_str(), message, &files);
+        let item = self.question(draft, draft.as_str(), message, &files);
         let is_scheduled = self.publication.selection.verdicts.get(draft).is_some_and(Verdict::is_scheduled);
         Some(if is_scheduled { Undecided { advice: SCHEDULE_PAGES, ..item } } else { item })
     }
@@ -117,7 +120,7 @@ impl Site {
                     "this page may be a translation of `{original}`, which {}",
                     self.status(original)
                 );
-                questions.push(undecided(page.file(), message, &[page.file()]));
+                questions.push(self.question(original, page.file(), message, &[page.file()]));
             }
         }
         questions
@@ -127,19 +130,20 @@ impl Site {
     fn status(&self, page: &SourcePath) -> &'static str {
         if self.page_of(page).is_some() { "may be private" } else { "is withheld" }
     }
+
+    /// Asks about the `companions` of the page `original`, with an error in `file`.
+    fn question(&self, original: &SourcePath, file: &str, message: String, companions: &[&str]) -> Undecided {
+        Undecided {
+            name: "private".to_owned(),
+            problem: Diagnostic::error("access-rule", file, message),
+            files: Some(companions.iter().copied().map(SourcePath::new).collect()),
+            advice: if self.page_of(original).is_some() { IF_ORIGINAL_IS_PRIVATE } else { LIST_PAGES },
+        }
+    }
 }
 
 /// Whether a page has `draft: false`, or a `[withhold]` pattern exempts it.
 pub(in crate::site) fn is_declared_public(page: &Page, config: &Config) -> bool {
     page.document.as_ref().is_some_and(|document| document.front_matter.says_draft)
         || config.withhold.values().any(|patterns| patterns.exempts(page.file()))
-}
-
-fn undecided(file: &str, message: String, pages: &[&str]) -> Undecided {
-    Undecided {
-        name: "private".to_owned(),
-        problem: Diagnostic::error("access-rule", file, message),
-        files: Some(pages.iter().copied().map(SourcePath::new).collect()),
-        advice: LIST_PAGES,
-    }
 }

@@ -100,7 +100,7 @@ impl Site {
         by_key.into_values().collect()
     }
 
-    /// Returns the pages whose inexact flag the owner has confirmed, by naming them in that key's list.
+    /// Returns the withheld pages that are listed under their inexact flag's key.
     pub(in crate::site) fn listed_for_flags<'a>(
         &'a self,
         config: &'a Config,
